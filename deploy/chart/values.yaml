@@ -10,6 +10,7 @@ metrics:
   # lean       those of the supplied dashboards and rules, about a third
   # alerts     those of the supplied alerts
   # essential  throttling, working set, OOM kills and problems, about ten series for each pod
+  # verdicts   only the open alerts and the agent's health. It needs prometheusRule.alerts=portable
   profile: full
   # Metrics to add to the profile, for example [kubepods_pod_tcp_*, container_oom_events_total].
   include: []
@@ -223,13 +224,16 @@ prometheus: {}
 prometheusRule:
   # Create a PrometheusRule with the rules of deploy/rules.
   enabled: false
+  # portable  the agent decides when to alert. These rules also load in hosted services. Choose them for a new installation
+  # classic   the rules compute the alerts from the metrics
+  alerts: classic
   # Default: the agent's namespace.
   namespace: ""
   # Labels that your Prometheus selects. kube-prometheus-stack needs {release: NAME}, with the name of its release. additionalLabels means the same.
   labels: {}
   # Alerts to leave out, for example [KubepodsDrift] or {KubepodsDrift: true}.
   disabled: null
-  # Other thresholds, for example {KubepodsThrottled: 0.5}. deploy/rules/README.md says what each one means.
+  # Other thresholds of the classic alerts, for example {KubepodsThrottled: 0.5}. deploy/rules/README.md says what each one means.
   thresholds: {}
   # Fixed severities, for example {KubepodsThrottled: info, KubepodsOom: critical}.
   severities: {}

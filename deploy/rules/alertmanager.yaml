@@ -1,13 +1,17 @@
 # A route for Alertmanager: one message for each workload, sent to its team. The agent needs --kube.pod-labels=team.
 route:
   receiver: platform # alerts about nodes and agents, and about pods of no known team
-  group_by: [cluster, namespace, workload_kind, workload]
+  group_by: [cluster, namespace, workload_kind, workload, severity] # a new alert in a group that has been sent waits for group_interval
   routes:
+  - {matchers: [severity = critical, 'pod = ""'], group_by: [cluster, instance, alertname]}
   - {matchers: [label_team = checkout], receiver: checkout}
   - {matchers: [label_team = search], receiver: search}
 
 # Leaves out a symptom while its pod has the alert that says more.
 inhibit_rules:
+- source_matchers: ['alertname =~ "KubepodsOomLoop|KubepodsPodDown"']
+  target_matchers: ['alertname =~ "KubepodsOom|KubepodsRestartsWhileThrottled"']
+  equal: [cluster, namespace, pod, container]
 - source_matchers: [alertname = KubepodsProblem, 'problem =~ ".*_failed|.*killed|error|exited|not_running"']
   target_matchers: ['alertname =~ "KubepodsOom|KubepodsNodeOomVictim|KubepodsRestartsWhileThrottled"']
   equal: [cluster, namespace, pod]

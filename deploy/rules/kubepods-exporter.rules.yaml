@@ -1,4 +1,5 @@
-# Rules for Prometheus. README.md describes each alert; kubepods-exporter.test.yaml has cases for `promtool test rules`.
+# The recording rules for the dashboards, and the classic alerts. These alerts get no new features: portable.rules.yaml has their successors.
+# README.md describes each alert; kubepods-exporter.test.yaml has cases for `promtool test rules`.
 # Scrape with honor_labels, so that namespace, pod and container name the measured container and not the agent. Groups run side by side, so a slow
 # one does not delay the others.
 #
@@ -212,10 +213,10 @@ groups:
     expr: |
       (
         namespace_pod_container:kubepods_throttled_periods:ratio5m > 0.25
-        and rate(kubepods_container_cpu_stalled_seconds_total[5m]) > 0.1
+        and on (cluster, instance, namespace, pod, container) rate(kubepods_container_cpu_stalled_seconds_total[5m]) > 0.1
         and namespace_pod_container:kubepods_cpu_utilisation:ratio5m > 0.2
       )
-      unless time() - kubepods_container_start_time_seconds < 300
+      unless on (cluster, instance, namespace, pod, container) time() - kubepods_container_start_time_seconds < 300
       unless on (cluster, instance, namespace, pod, container) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="heap_full"}
 
   - record: namespace_pod:kubepods_alert:condition
@@ -264,7 +265,7 @@ groups:
     labels: {alertname: KubepodsMemoryNearLimit, problem: memory_near_limit}
     expr: |
       namespace_pod_container:kubepods_working_set:ratio > 0.95
-      and
+      and on (cluster, instance, namespace, pod, container)
         sum without (type) (kubepods_container_memory_stat_bytes{type=~"active_file|inactive_file|slab_reclaimable"})
         / kubepods_container_memory_limit_bytes < 0.05
 
@@ -277,7 +278,7 @@ groups:
           sum without (container, type) (kubepods_container_memory_stat_bytes{type=~"active_file|inactive_file|slab_reclaimable"})
           / kubepods_pod_memory_limit_bytes < 0.05
       )
-      unless max without (container) (namespace_pod_container:kubepods_working_set:ratio) > 0.95
+      unless on (cluster, instance, namespace, pod) namespace_pod_container:kubepods_working_set:ratio > 0.95
 
   - record: namespace_pod:kubepods_alert:condition
     labels: {alertname: KubepodsPodThreadsNearLimit, problem: threads_near_limit}
@@ -314,7 +315,7 @@ groups:
           increase(kubepods_container_cpu_throttle_tick_ratio_bucket{le="0.5"}[1h:1m])
           or increase(kubepods_container_cpu_throttle_ticks_total{throttled="few"}[1h:1m])
         ) > 300
-        unless namespace_pod_container:kubepods_throttled_periods:ratio5m > 0.25
+        unless on (cluster, instance, namespace, pod, container) namespace_pod_container:kubepods_throttled_periods:ratio5m > 0.25
       )
       unless time() - kubepods_container_start_time_seconds < 3600
       unless on (cluster, instance, namespace, pod, container) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="heap_full"}
@@ -431,6 +432,148 @@ groups:
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
+  - alert: KubepodsPodEvicted
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsPodEvicted"})
+    labels: {severity: warning}
+    annotations:
+      summary: The kubelet of {{ or $labels.node $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }} ({{ $labels.resource }}).
+      description: >-
+        The kubelet ended the pod because
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $node := printf "cluster=%q,instance=%q" (index $labels "cluster") $labels.instance }}
+        {{- if eq $labels.resource "memory" }} the node was short of memory.
+        {{- $threshold := printf `ceil(max(kubepods_node_memory_eviction_threshold_bytes{%s}) / 2^20) > 0` $node }}
+        {{- range $threshold | query }} It evicts when less than {{ value . }}Mi are available.{{ end }}
+        {{- $request := printf `ceil(max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) / 2^20) > 0` $pod }}
+        {{- range $request | query }} The pod requested {{ value . }}Mi.{{ end }}
+        Another pod may have caused the shortage. Raise requests.memory of the node's pods to what they use.
+        {{- else if eq $labels.resource "ephemeral-storage" }} it exceeded a storage limit, or the node was short of disk space.
+        {{- $limit := printf `ceil(max(last_over_time(kubepods_pod_ephemeral_storage_limit_bytes{%s}[20m])) / 2^20)` $pod }}
+        {{- range $limit | query }} Its containers' limits.ephemeral-storage add up to {{ value . }}Mi.{{ end }}
+        Let it write less, or raise the limit that was hit.
+        {{- else if eq $labels.resource "inodes" }} the node was short of inodes. Find the pod that creates many files.
+        {{- else if eq $labels.resource "pids" }} the node was short of process ids. Find the pod that leaks threads or processes.
+        {{- else }} of a shortage or a limit. Read the message in the pod's status.
+        {{- end }}
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
+
+  - alert: KubepodsRestartsWhileThrottled
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsRestartsWhileThrottled"})
+    labels: {severity: warning}
+    annotations:
+      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} ends again and again while it is throttled.
+      description: >-
+        It has ended {{ $value }} times after most of its CPU periods were throttled. The CPU limit may make a probe fail.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $container := printf "%s,container=%q" $pod $labels.container }}
+        {{- $limit := printf `max(last_over_time(kubepods_container_cpu_effective_limit_cores{%s}[20m]))` $container }}
+        {{- $advice := printf `max(kubepods_container_cpu_recommended_limit_cores{%s}) > %s` $container $limit }}
+        {{- range $limit | query }} That limit is {{ value . | humanize }}.{{ end }}
+        {{- range $advice | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
+        Raise limits.cpu, or the probe's timeoutSeconds.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#probe_failed
+
+  # $hit is the limit at the time of the OOM. Older agents do not export it. Then the lowest limit that was scraped takes its place.
+  - alert: KubepodsOom
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsOom"})
+    labels: {severity: warning}
+    annotations:
+      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} ran out of memory ({{ $labels.cause }}).
+      description: >-
+        OOMs in the last 15 minutes: at least {{ $value | printf `%.0f` }}.
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
+        {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
+        {{- $soon := printf `min_over_time(kubepods_container_memory_time_to_limit_seconds{%s,limit!="node"}[15m]) < 1800` $pod }}
+        {{- $grows := printf `max_over_time(kubepods_container_problem{%s,problem="memory_grows"}[15m])` $pod }}
+        {{- $leak := printf `((%s or %s) and on (container) %s)` $soon $grows $ooms }}
+        {{- $step := "Raise limits.memory, or find out what fills the memory." }}
+        {{- define "hit" }} Container {{ label "container" . }} hit its memory limit{{ with value . }} of {{ . }}Mi{{ end }}.{{ end }}
+        {{- if eq $labels.cause "container_limit" }}
+        {{- $scraped := printf `min_over_time(kubepods_container_memory_limit_bytes{%s}[20m]) and on (container) %s` $pod $ooms }}
+        {{- $limits := printf `ceil(max by (container) (%s or on (container) %s or on (container) 0 * %s) / 2^20)` $hit $scraped $ooms }}
+        {{- $need := printf `ceil(max by (container) (kubepods_container_memory_recommended_limit_bytes{%s}) / 2^20)` $pod }}
+        {{- $advice := printf `%s > %s unless on () %s` $need $limits $leak }}
+        {{- range $limits | query | sortByLabel "container" }}{{ template "hit" . }}{{ end }}
+        {{- range $advice | query | sortByLabel "container" }} The agent recommends {{ value . }}Mi for {{ label "container" . }}.{{ end }}
+        {{- else if eq $labels.cause "pod_limit" }}
+        {{- $limit := printf `ceil((max(%s) or max(min_over_time(kubepods_pod_memory_limit_bytes{%s}[20m]))) / 2^20)` $hit $pod }}
+        {{- $advice := printf `ceil(max(kubepods_pod_memory_recommended_limit_bytes{%s}) / 2^20) unless on () %s` $pod $leak }}
+        {{- range $limit | query }} The pod hit its memory limit of {{ value . }}Mi.{{ end }}
+        {{- range $advice | query }} The agent recommends {{ value . }}Mi.{{ end }}
+        {{- $step = "Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory." }}
+        {{- else if eq $labels.cause "inner_limit" }}
+        {{- $limits := printf `ceil(max by (container) (%s) / 2^20)` $hit }}
+        {{- range $limits | query }} A cgroup inside container {{ label "container" . }} hit its limit of {{ value . }}Mi.{{ end }}
+        {{- $step = "Raise the limit where it is set: in Docker, Podman or systemd inside the container." }}
+        {{- else }}
+        {{- $step = "The agent could not tell which limit was hit. Compare the pod's memory with its limits." }}
+        {{- end }}
+        {{- if $leak | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
+        {{ $step }}
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+
+  # Waits, because an OOM may get its pod a minute later.
+  - alert: KubepodsOomInUnknownPod
+    expr: |
+      max without (slice, cause) (kubepods_slice_oom_last_timestamp_seconds{slice="kubepods", cause="unknown"}) > time() - 900
+      unless on (cluster, instance) (
+        max_over_time(kubepods_container_oom_last_timestamp_seconds{cause="unknown"}[15m])
+        or max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause="unknown"}[15m])
+      ) > time() - 900
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: An unknown pod on {{ or $labels.node $labels.instance }} ran out of memory.
+      description: >-
+        The pod was deleted before the agent could read it, and the kernel log does not name it.
+        Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
+
+  - alert: KubepodsNodeOom
+    expr: |
+      sum without (slice) (
+        increase(kubepods_slice_oom_incidents_total{slice="kubepods", cause=~"node|node_allocatable|qos_limit"}[15m]) != 0
+        or max_over_time(kubepods_slice_oom_last_timestamp_seconds{slice="kubepods", cause=~"node|node_allocatable|qos_limit"}[15m]) > bool time() - 900
+      ) > 0
+    labels: {severity: critical}
+    annotations:
+      summary: Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits ({{ $labels.cause }}).
+      description: >-
+        OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: at least {{ $value | printf `%.0f` }}.
+        Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
+
+  - alert: KubepodsNodeOomVictim
+    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsNodeOomVictim"})
+    labels: {severity: warning}
+    annotations:
+      summary: >-
+        Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short
+        on {{ or $labels.node $labels.instance }} ({{ $labels.cause }}).
+      description: >-
+        OOMs in the last 15 minutes: at least {{ $value | printf `%.0f` }}. The pod was within its own limits, but
+        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
+        {{- $node := printf "cluster=%q,instance=%q" (index $labels "cluster") $labels.instance }}
+        {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
+        {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
+        {{- if eq $labels.cause "node" }} the node had no memory left.
+        {{- range printf `max(kubepods_node_memory_capacity_bytes{%s})` $node | query }} The node has {{ value . | humanize1024 }}.{{ end }}
+        {{- else }} all pods {{ if eq $labels.cause "qos_limit" }}of its QoS class{{ else }}of the node{{ end }} together hit their limit.
+        {{- range printf `max(%s)` $hit | query }} That limit is {{ value . | humanize1024 }}.{{ end }}
+        {{- end }}
+        {{- $request := printf `ceil(max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) / 2^20) > 0` $pod }}
+        {{- range $request | query }} The pod requested {{ value . }}Mi.{{ end }}
+        Raise requests.memory to what the pods use. A higher limit does not help.
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed
+
+# Hosted services allow 20 rules in a group. These alerts wait anyway, so they need not follow the recorded series in the same evaluation.
+- name: kubepods-exporter.lasting
+  rules:
   - alert: KubepodsThrottled
     expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsThrottled"})
     for: 10m
@@ -484,49 +627,6 @@ groups:
         Raise the limit, or accept the delay if no client waits.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
-
-  - alert: KubepodsPodEvicted
-    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsPodEvicted"})
-    labels: {severity: warning}
-    annotations:
-      summary: The kubelet of {{ or $labels.node $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }} ({{ $labels.resource }}).
-      description: >-
-        The kubelet ended the pod because
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- $node := printf "cluster=%q,instance=%q" (index $labels "cluster") $labels.instance }}
-        {{- if eq $labels.resource "memory" }} the node was short of memory.
-        {{- $threshold := printf `ceil(max(kubepods_node_memory_eviction_threshold_bytes{%s}) / 2^20) > 0` $node }}
-        {{- range $threshold | query }} It evicts when less than {{ value . }}Mi are available.{{ end }}
-        {{- $request := printf `ceil(max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) / 2^20) > 0` $pod }}
-        {{- range $request | query }} The pod requested {{ value . }}Mi.{{ end }}
-        Another pod may have caused the shortage. Raise requests.memory of the node's pods to what they use.
-        {{- else if eq $labels.resource "ephemeral-storage" }} it exceeded a storage limit, or the node was short of disk space.
-        {{- $limit := printf `ceil(max(last_over_time(kubepods_pod_ephemeral_storage_limit_bytes{%s}[20m])) / 2^20)` $pod }}
-        {{- range $limit | query }} Its containers' limits.ephemeral-storage add up to {{ value . }}Mi.{{ end }}
-        Let it write less, or raise the limit that was hit.
-        {{- else if eq $labels.resource "inodes" }} the node was short of inodes. Find the pod that creates many files.
-        {{- else if eq $labels.resource "pids" }} the node was short of process ids. Find the pod that leaks threads or processes.
-        {{- else }} of a shortage or a limit. Read the message in the pod's status.
-        {{- end }}
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
-
-  - alert: KubepodsRestartsWhileThrottled
-    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsRestartsWhileThrottled"})
-    labels: {severity: warning}
-    annotations:
-      summary: Container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} ends again and again while it is throttled.
-      description: >-
-        It has ended {{ $value }} times after most of its CPU periods were throttled. The CPU limit may make a probe fail.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- $container := printf "%s,container=%q" $pod $labels.container }}
-        {{- $limit := printf `max(last_over_time(kubepods_container_cpu_effective_limit_cores{%s}[20m]))` $container }}
-        {{- $advice := printf `max(kubepods_container_cpu_recommended_limit_cores{%s}) > %s` $container $limit }}
-        {{- range $limit | query }} That limit is {{ value . | humanize }}.{{ end }}
-        {{- range $advice | query }} The agent recommends a limit of {{ value . | humanize }}.{{ end }}
-        Raise limits.cpu, or the probe's timeoutSeconds.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#probe_failed
 
   - alert: KubepodsCpuContention
     expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsCpuContention"})
@@ -665,102 +765,6 @@ groups:
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_protection_broken
 
-  # $hit is the limit at the time of the OOM. Older agents do not export it. Then the lowest limit that was scraped takes its place.
-  - alert: KubepodsOom
-    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsOom"})
-    labels: {severity: warning}
-    annotations:
-      summary: Pod {{ $labels.namespace }}/{{ $labels.pod }} ran out of memory ({{ $labels.cause }}).
-      description: >-
-        OOMs in the last 15 minutes: at least {{ $value | printf `%.0f` }}.
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
-        {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
-        {{- $soon := printf `min_over_time(kubepods_container_memory_time_to_limit_seconds{%s,limit!="node"}[15m]) < 1800` $pod }}
-        {{- $grows := printf `max_over_time(kubepods_container_problem{%s,problem="memory_grows"}[15m])` $pod }}
-        {{- $leak := printf `((%s or %s) and on (container) %s)` $soon $grows $ooms }}
-        {{- $step := "Raise limits.memory, or find out what fills the memory." }}
-        {{- define "hit" }} Container {{ label "container" . }} hit its memory limit{{ with value . }} of {{ . }}Mi{{ end }}.{{ end }}
-        {{- if eq $labels.cause "container_limit" }}
-        {{- $scraped := printf `min_over_time(kubepods_container_memory_limit_bytes{%s}[20m]) and on (container) %s` $pod $ooms }}
-        {{- $limits := printf `ceil(max by (container) (%s or on (container) %s or on (container) 0 * %s) / 2^20)` $hit $scraped $ooms }}
-        {{- $need := printf `ceil(max by (container) (kubepods_container_memory_recommended_limit_bytes{%s}) / 2^20)` $pod }}
-        {{- $advice := printf `%s > %s unless on () %s` $need $limits $leak }}
-        {{- range $limits | query | sortByLabel "container" }}{{ template "hit" . }}{{ end }}
-        {{- range $advice | query | sortByLabel "container" }} The agent recommends {{ value . }}Mi for {{ label "container" . }}.{{ end }}
-        {{- else if eq $labels.cause "pod_limit" }}
-        {{- $limit := printf `ceil((max(%s) or max(min_over_time(kubepods_pod_memory_limit_bytes{%s}[20m]))) / 2^20)` $hit $pod }}
-        {{- $advice := printf `ceil(max(kubepods_pod_memory_recommended_limit_bytes{%s}) / 2^20) unless on () %s` $pod $leak }}
-        {{- range $limit | query }} The pod hit its memory limit of {{ value . }}Mi.{{ end }}
-        {{- range $advice | query }} The agent recommends {{ value . }}Mi.{{ end }}
-        {{- $step = "Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory." }}
-        {{- else if eq $labels.cause "inner_limit" }}
-        {{- $limits := printf `ceil(max by (container) (%s) / 2^20)` $hit }}
-        {{- range $limits | query }} A cgroup inside container {{ label "container" . }} hit its limit of {{ value . }}Mi.{{ end }}
-        {{- $step = "Raise the limit where it is set: in Docker, Podman or systemd inside the container." }}
-        {{- else }}
-        {{- $step = "The agent could not tell which limit was hit. Compare the pod's memory with its limits." }}
-        {{- end }}
-        {{- if $leak | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
-        {{ $step }}
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
-
-  # Waits, because an OOM may get its pod a minute later.
-  - alert: KubepodsOomInUnknownPod
-    expr: |
-      max without (slice, cause) (kubepods_slice_oom_last_timestamp_seconds{slice="kubepods", cause="unknown"}) > time() - 900
-      unless on (cluster, instance) (
-        max_over_time(kubepods_container_oom_last_timestamp_seconds{cause="unknown"}[15m])
-        or max_over_time(kubepods_pod_unattributed_oom_last_timestamp_seconds{cause="unknown"}[15m])
-      ) > time() - 900
-    for: 2m
-    labels: {severity: warning}
-    annotations:
-      summary: An unknown pod on {{ or $labels.node $labels.instance }} ran out of memory.
-      description: >-
-        The pod was deleted before the agent could read it, and the kernel log does not name it.
-        Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
-
-  - alert: KubepodsNodeOom
-    expr: |
-      sum without (slice) (
-        increase(kubepods_slice_oom_incidents_total{slice="kubepods", cause=~"node|node_allocatable|qos_limit"}[15m]) != 0
-        or max_over_time(kubepods_slice_oom_last_timestamp_seconds{slice="kubepods", cause=~"node|node_allocatable|qos_limit"}[15m]) > bool time() - 900
-      ) > 0
-    labels: {severity: critical}
-    annotations:
-      summary: Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits ({{ $labels.cause }}).
-      description: >-
-        OOMs in the last 15 minutes, caused by a limit on all pods or by the node's own memory: at least {{ $value | printf `%.0f` }}.
-        Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
-
-  - alert: KubepodsNodeOomVictim
-    expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsNodeOomVictim"})
-    labels: {severity: warning}
-    annotations:
-      summary: >-
-        Pod {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because memory was short
-        on {{ or $labels.node $labels.instance }} ({{ $labels.cause }}).
-      description: >-
-        OOMs in the last 15 minutes: at least {{ $value | printf `%.0f` }}. The pod was within its own limits, but
-        {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
-        {{- $node := printf "cluster=%q,instance=%q" (index $labels "cluster") $labels.instance }}
-        {{- $ooms := printf `namespace_pod_container:kubepods_ooms:count15m{%s,container!="",cause=%q}` $pod $labels.cause }}
-        {{- $hit := printf `last_over_time(kubepods_container_oom_last_limit_bytes{%s,cause=%q}[15m]) and on (container) %s` $pod $labels.cause $ooms }}
-        {{- if eq $labels.cause "node" }} the node had no memory left.
-        {{- range printf `max(kubepods_node_memory_capacity_bytes{%s})` $node | query }} The node has {{ value . | humanize1024 }}.{{ end }}
-        {{- else }} all pods {{ if eq $labels.cause "qos_limit" }}of its QoS class{{ else }}of the node{{ end }} together hit their limit.
-        {{- range printf `max(%s)` $hit | query }} That limit is {{ value . | humanize1024 }}.{{ end }}
-        {{- end }}
-        {{- $request := printf `ceil(max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) / 2^20) > 0` $pod }}
-        {{- range $request | query }} The pod requested {{ value . }}Mi.{{ end }}
-        Raise requests.memory to what the pods use. A higher limit does not help.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed
-
   - alert: KubepodsThrottledInBursts
     expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsThrottledInBursts"})
     for: 15m
@@ -819,7 +823,7 @@ groups:
       or kubepods_agent_hidden{by="cgroup_namespace"} == 1
       or kubepods_agent_containers_left_out > 0
       or kubepods_agent_kmsg_up == 0
-        and (max_over_time(kubepods_agent_kmsg_up[2h:2m]) == 1 or max_over_time(instance:kubepods_agent_kmsg_up:max2h[7d]) == 1)
+        and on (cluster, instance) (max_over_time(kubepods_agent_kmsg_up[2h:2m]) == 1 or max_over_time(instance:kubepods_agent_kmsg_up:max2h[7d]) == 1)
     for: 15m
     labels: {severity: warning}
     annotations:

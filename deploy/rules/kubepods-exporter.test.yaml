@@ -1,7 +1,7 @@
 # Each alert: when it fires, and the nearest cases in which it must not.
 rule_files: [kubepods-exporter.rules.yaml]
 evaluation_interval: 1m
-group_eval_order: [kubepods-exporter.records, kubepods-exporter.conditions, kubepods-exporter.bursts, kubepods-exporter.alerts]
+group_eval_order: [kubepods-exporter.records, kubepods-exporter.conditions, kubepods-exporter.bursts, kubepods-exporter.alerts, kubepods-exporter.lasting]
 tests:
 - name: "KubepodsThrottled: stopped in two of three periods, at a third of its limit"
   interval: 1m

@@ -1,7 +1,7 @@
 # What all alerts about pods share: the owner, accepted problems, severity, and one alert for each problem.
 rule_files: [kubepods-exporter.rules.yaml]
 evaluation_interval: 1m
-group_eval_order: [kubepods-exporter.records, kubepods-exporter.conditions, kubepods-exporter.bursts, kubepods-exporter.alerts]
+group_eval_order: [kubepods-exporter.records, kubepods-exporter.conditions, kubepods-exporter.bursts, kubepods-exporter.alerts, kubepods-exporter.lasting]
 tests:
 - name: each pod has one alert, whatever is known about its owner
   interval: 1m

@@ -30,6 +30,23 @@
 {{- $_ := set (last .) "expr" $expr }}
 {{- end }}
 
+{{- /* Narrows a portable alert to the chosen namespaces and to this DaemonSet. Takes a list: the root, and the alert. */}}
+{{- define "kubepods-exporter.narrowPortable" }}
+{{- $settings := (first .).Values.prometheusRule }}
+{{- $rule := last . }}
+{{- $name := include "kubepods-exporter.name" (first .) }}
+{{- if not (contains "kubepods-exporter" $name) }}
+{{- $_ := set $rule "expr" (replace ".*kubepods-exporter.*" $name $rule.expr) }}
+{{- end }}
+{{- if contains "$labels.pod" $rule.annotations.summary }}
+{{- range $operator, $namespaces := dict "=~" $settings.namespaces "!~" $settings.excludedNamespaces }}
+{{- with join "|" $namespaces | replace "*" ".*" }}
+{{- $_ := set $rule "expr" (replace "}" (printf ", namespace%s%q}" $operator .) $rule.expr) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- /* Sets the user's labels and runbook. Takes a list: prometheusRule, and the alert. */}}
 {{- define "kubepods-exporter.labelAlert" }}
 {{- $settings := first . }}

@@ -45,8 +45,8 @@ spec:
     # node, as in the dashboards; the rules find the agent by its job.
     - {{ include "kubepods-exporter.endpoint" (merge (dict "path" "/metrics" "honorLabels" true "relabelings" (concat (list $drop $node $ours) $theirs)) $endpoint) | nindent 6 | trim }}
     {{- if $monitor.cadvisor }}
-    {{- if and (eq $.Values.metrics.profile "essential") (not $.Values.metrics.include) }}
-    {{- fail "metrics.profile=essential has no series on /metrics/cadvisor. Choose lean, or set the monitor's cadvisor to false." }}
+    {{- if and (has $.Values.metrics.profile (list "essential" "verdicts")) (not $.Values.metrics.include) }}
+    {{- fail (printf "metrics.profile=%s has no series on /metrics/cadvisor. Choose lean, or set the monitor's cadvisor to false." $.Values.metrics.profile) }}
     {{- end }}
     {{- if kindIs "slice" $monitor.cadvisorRelabelings }}
     {{- $theirs = $monitor.cadvisorRelabelings }}

@@ -12,16 +12,31 @@
 {{- if get $settings.thresholds "KubepodsThrottledTooLong" }}
 {{- fail "prometheusRule.thresholds: the agent has the threshold of KubepodsThrottledTooLong. Set throttle.delayThreshold instead, for example to 500ms." }}
 {{- end }}
+{{- $all := (fromYaml $file).groups }}
+{{- $isPortable := eq $settings.alerts "portable" }}
+{{- if $isPortable }}
+{{- if $settings.thresholds }}
+{{- fail "prometheusRule.thresholds is for the classic alerts. With prometheusRule.alerts=portable, the agent has the thresholds. Remove the value." }}
+{{- end }}
+{{- $ofDashboards := list }}
+{{- range $all }}
+{{- if regexMatch "[.](recommendations|hours|overview|usage)$" .name }}{{ $ofDashboards = append $ofDashboards . }}{{ end }}
+{{- end }}
+{{- $all = concat (.Files.Get "files/rules/portable.rules.yaml" | fromYaml).groups (eq .Values.metrics.profile "verdicts" | ternary list $ofDashboards) }}
+{{- else if eq .Values.metrics.profile "verdicts" }}
+{{- fail "metrics.profile=verdicts has no series for the classic alerts. Set prometheusRule.alerts=portable." }}
+{{- end }}
 {{- $owned := "namespace_pod:kubepods_alert:owned" }}
 {{- $groups := list }}
 {{- $names := list }}
-{{- range $group := (fromYaml $file).groups }}
+{{- range $group := $all }}
 {{- $rules := list }}
 {{- range $rule := $group.rules }}
 {{- /* The condition of an alert about a pod is a recording rule with the alert's name as a label. */}}
 {{- $alert := $rule.alert | default (dig "labels" "alertname" "" $rule) }}
 {{- $names = append $names $rule.alert }}
 {{- if $rule.alert }}
+{{- if $isPortable }}{{ include "kubepods-exporter.narrowPortable" (list $ $rule) }}{{ end }}
 {{- include "kubepods-exporter.labelAlert" (list $settings $rule) }}
 {{- else if eq $rule.record $owned }}
 {{- include "kubepods-exporter.chooseOwners" (list $ $rule) }}
@@ -41,7 +56,7 @@
 {{- end }}
 {{- range concat $disabled (keys $settings.thresholds $settings.severities) }}
 {{- if not (has . $names) }}
-{{- fail (printf "prometheusRule: there is no alert %s. deploy/rules/README.md lists them." .) }}
+{{- fail (printf "prometheusRule: there is no alert %s among the %s alerts. deploy/rules/README.md lists them." . $settings.alerts) }}
 {{- end }}
 {{- end }}
 apiVersion: monitoring.coreos.com/v1

@@ -24,7 +24,7 @@ class ArchitectureTest {
 
     /** Each may use only those before it. */
     private static final List<String> STAGES =
-            List.of("model", "linux", "measure", "ends", "sizing", "diagnosis", "report", "sampler");
+            List.of("model", "linux", "measure", "ends", "sizing", "diagnosis", "alert", "report", "sampler");
 
     @Test
     void dataFlowsOneWay() {
@@ -99,7 +99,7 @@ class ArchitectureTest {
     void reportsDoNoIo() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.kubepods.report..", "io.kubepods.diagnosis..")
+                .resideInAnyPackage("io.kubepods.report..", "io.kubepods.alert..", "io.kubepods.diagnosis..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.io..", "java.nio..", "org.slf4j..", "io.kubepods.linux.kernel..")

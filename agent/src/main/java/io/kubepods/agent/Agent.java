@@ -46,6 +46,7 @@ public final class Agent implements AutoCloseable {
                     config.web().kubernetesAuth() ? sources.api : null,
                     config.web().configFile(),
                     new FileThread("web config file"));
+            sources.sampler.settings().alertOnImpairments(Impairments.of(sources, loop, security));
             agentMetrics = new AgentMetrics(
                     sources.sampler,
                     Version.NUMBER,

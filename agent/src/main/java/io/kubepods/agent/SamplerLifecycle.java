@@ -95,6 +95,7 @@ public final class SamplerLifecycle implements AutoCloseable {
 
     private void restore(StateFile.State saved) {
         new SavedState(sampler).restore(saved.ooms());
+        new SavedState(sampler).restore(saved.alerts());
         sampler.terminations(Terminations::log)
                 .restore(saved.terminations(), clock.getAsLong()); // no other thread runs yet
     }

@@ -91,6 +91,7 @@ final class StatusFamilies {
         all.with("termination_log_lines", status -> sampler.terminations(Terminations::droppedNews));
         all.with("ended_needs", Status::droppedNeeds);
         all.with("problem_series", Status::droppedProblems);
+        all.with("alert_series", Status::droppedAlerts);
         if (events != null) {
             all.with("events", status -> events.dropped());
         }

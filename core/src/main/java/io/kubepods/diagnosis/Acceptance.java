@@ -35,7 +35,7 @@ public final class Acceptance {
                 .anyMatch(check -> check != null && Catalogue.kind(check).scope() == Check.Scope.END);
     }
 
-    private static boolean isAccepted(String id, Collection<String> accepted) {
+    public static boolean isAccepted(String id, Collection<String> accepted) {
         Check check = Catalogue.find(id);
         return accepted.contains(id)
                 || (check != null

@@ -140,6 +140,11 @@ public final class Catalogue {
         return check != null && kind(check).traits().contains(trait);
     }
 
+    public static List<Trigger> triggers(String id) {
+        Check check = find(id);
+        return check == null ? List.of() : kind(check).triggers();
+    }
+
     static boolean explains(Problem cause, Problem effect) {
         Check.Kind kind = KINDS.get(cause.id());
         Check check = find(effect.id());

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis;
 
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ public interface Check {
      *
      * @param when what it means, and when it is reported
      * @param explains the checks whose problems this one causes, so that they are not listed beside it
+     * @param triggers when it opens an alert
      */
     record Kind(
             String id,
@@ -28,13 +30,14 @@ public interface Check {
             String when,
             String remedy,
             Set<Class<? extends Check>> explains,
-            Set<Trait> traits) {
+            Set<Trait> traits,
+            List<Trigger> triggers) {
         public Kind(String id, Scope scope, String when, String remedy) {
             this(id, scope, when, remedy, Set.of());
         }
 
         public Kind(String id, Scope scope, String when, String remedy, Set<Class<? extends Check>> explains) {
-            this(id, scope, when, remedy, explains, Set.of());
+            this(id, scope, when, remedy, explains, Set.of(), List.of());
         }
 
         public Problem.Builder problem(int severity, String title) {
@@ -50,7 +53,11 @@ public interface Check {
         }
 
         public Kind with(Trait... all) {
-            return new Kind(id, scope, when, remedy, explains, Set.of(all));
+            return new Kind(id, scope, when, remedy, explains, Set.of(all), triggers);
+        }
+
+        public Kind alerts(Trigger... all) {
+            return new Kind(id, scope, when, remedy, explains, traits, List.of(all));
         }
     }
 

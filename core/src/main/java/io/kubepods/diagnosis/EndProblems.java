@@ -32,7 +32,6 @@ public final class EndProblems {
     private static final int PLANNED = 10;
 
     private static final int UNEXPLAINED = 50;
-    private static final int CRITICAL = 70;
 
     private EndProblems() {}
 
@@ -207,6 +206,8 @@ public final class EndProblems {
             return severity / 2.0;
         }
         // A single end is a warning if the container runs again. It still comes before all other warnings.
-        return since == Since.RUNS_AGAIN && severity >= CRITICAL ? CRITICAL - 1 - (100 - severity) / 10.0 : severity;
+        return since == Since.RUNS_AGAIN && severity >= Problem.CRITICAL
+                ? Problem.CRITICAL - 1 - (100 - severity) / 10.0
+                : severity;
     }
 }

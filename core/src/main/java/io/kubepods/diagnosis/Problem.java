@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param time when the container or pod ended; null for a problem that lasts now
  * @param count the number of such ends that are known, of which this is the last; 1 for other problems
  * @param before the problems just before the end
+ * @param course what alerts need
  * @param changed what a rollout has changed. Only the plugin sets this and the following components
  * @param log the lines of the container's log that hold the cause. They may have secrets
  * @param commands for a shell, which apply the fix
@@ -46,6 +47,7 @@ public record Problem(
         @Nullable Instant time,
         int count,
         List<Problem> before,
+        Course course,
         List<String> changed,
         List<String> log,
         List<String> commands,
@@ -55,6 +57,11 @@ public record Problem(
 
     /** Who runs the node. */
     public static final String OPERATOR = "operator";
+
+    /** The least severities of the levels above info. */
+    public static final int WARNING = 20;
+
+    public static final int CRITICAL = 70;
 
     /** For what lasts while a container runs. Only a cause of that, and a recent end, come before it without being critical. */
     public static final int WORST_WARNING = 65;
@@ -150,6 +157,7 @@ public record Problem(
                 .time(time)
                 .count(count)
                 .before(before)
+                .course(course)
                 .changed(changed)
                 .log(log)
                 .commands(commands)
@@ -175,6 +183,7 @@ public record Problem(
         private int count = 1;
         private List<Problem> before = List.of();
 
+        private Course course = Course.UNKNOWN;
         private List<String> changed = List.of();
         private List<String> log = List.of();
         private List<String> commands = List.of();
@@ -310,6 +319,11 @@ public record Problem(
             return this;
         }
 
+        public Builder course(Course value) {
+            course = value;
+            return this;
+        }
+
         public Builder changed(List<String> value) {
             changed = List.copyOf(value);
             return this;
@@ -353,6 +367,7 @@ public record Problem(
                     time,
                     count,
                     before,
+                    course,
                     changed,
                     log,
                     commands,

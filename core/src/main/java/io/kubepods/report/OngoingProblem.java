@@ -1,5 +1,6 @@
 package io.kubepods.report;
 
+import io.kubepods.diagnosis.Problem;
 import java.util.Locale;
 
 /**
@@ -18,7 +19,7 @@ public record OngoingProblem(
         CRITICAL;
 
         public static Level of(int severity) {
-            return severity >= 70 ? CRITICAL : severity >= 20 ? WARNING : INFO;
+            return severity >= Problem.CRITICAL ? CRITICAL : severity >= Problem.WARNING ? WARNING : INFO;
         }
 
         public String label() {

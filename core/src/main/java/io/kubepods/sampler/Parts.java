@@ -1,5 +1,6 @@
 package io.kubepods.sampler;
 
+import io.kubepods.alert.OpenAlerts;
 import io.kubepods.ends.oom.OomCauseReader;
 import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomLedger;
@@ -21,6 +22,7 @@ import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.report.reporter.ProblemTracker;
 import io.kubepods.sizing.Advisor;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -42,12 +44,14 @@ final class Parts {
     final RuntimeWatcher runtimeWatcher;
     final Advisor advisor;
     final ProblemTracker problems;
+    final OpenAlerts alerts;
     final CgroupReader cgroups;
     private final PosixFiles posix;
     private final HeapCapacity room;
 
     LongSupplier wallMillis = System::currentTimeMillis;
     Supplier<DiskSpace> diskSpace = () -> DiskSpace.OFF;
+    Supplier<List<String>> impairments = List::of;
 
     Parts(
             PosixFiles posix,
@@ -77,6 +81,7 @@ final class Parts {
         runtimeWatcher = new RuntimeWatcher(values, runtimes, procfs);
         advisor = new Advisor(model, pods, cgroups, runtimes, terminations.log());
         problems = new ProblemTracker(pods::find, readers.scrapes()::readForChecks);
+        alerts = new OpenAlerts(pods);
     }
 
     Status status() {
@@ -101,6 +106,7 @@ final class Parts {
                 oomHistory.lostLogRecords(),
                 model.checkFailures.count(),
                 problems.dropped(),
+                alerts.dropped(),
                 advisor.droppedInstances());
     }
 }

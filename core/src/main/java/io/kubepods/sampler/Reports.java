@@ -1,5 +1,8 @@
 package io.kubepods.sampler;
 
+import io.kubepods.alert.Harm;
+import io.kubepods.alert.NodeHarms;
+import io.kubepods.alert.OpenAlert;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.ends.oom.OomTotals;
@@ -18,6 +21,7 @@ import io.kubepods.report.reporter.AdviceReporter;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.report.reporter.NodeReporter;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +64,13 @@ public final class Reports {
     /** Returns the problems to export. Call within {@link NodeSampler#sample}. */
     public List<OngoingProblem> problems() {
         return parts.problems.update(parts.model, sampler.ooms(), ends(), now(), parts.clock.getAsLong());
+    }
+
+    /** Returns the alerts to export. Call after {@link #problems}, within the same sample. */
+    public List<OpenAlert> alerts() {
+        List<Harm> harms = new ArrayList<>(parts.problems.harms());
+        harms.addAll(NodeHarms.of(parts.model.node().get(0), sampler.ooms(), parts.impairments.get(), now()));
+        return parts.alerts.update(harms, now());
     }
 
     /** Returns the addresses on which a pod listens. Call within {@link NodeSampler#sample}. */

@@ -5,6 +5,7 @@ import io.kubepods.linux.kernel.KernelLog;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.measure.storage.DiskSpace;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -40,6 +41,11 @@ public final class SamplerSettings {
     /** @param latest must not block */
     public void useDiskSpace(Supplier<DiskSpace> latest) {
         parts.diskSpace = latest;
+    }
+
+    /** @param current what keeps the agent from doing its work now. It is asked in each scrape, under the sampler's lock */
+    public void alertOnImpairments(Supplier<List<String>> current) {
+        parts.impairments = current;
     }
 
     /** For simulated time, in which a tick waits for its files. */

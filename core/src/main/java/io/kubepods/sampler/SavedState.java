@@ -1,8 +1,10 @@
 package io.kubepods.sampler;
 
-import io.kubepods.ends.oom.OomLedger;
+import io.kubepods.alert.SavedAlert;
 import io.kubepods.ends.oom.OomState;
 import io.kubepods.measure.growth.FloorHistories;
+import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Takes from a sampler what must survive a restart of the agent, and gives it back to the next one. */
@@ -25,6 +27,17 @@ public final class SavedState {
         sampler.exclusively(() -> parts.readers.memories().floors().restore(state));
     }
 
+    /** Continues the alerts. Call before the first tick. */
+    public void restore(List<SavedAlert> alerts) {
+        sampler.exclusively(() -> parts.alerts.restore(alerts, Instant.ofEpochMilli(parts.wallMillis.getAsLong())));
+    }
+
+    public List<SavedAlert> takeAlerts() {
+        synchronized (sampler) {
+            return parts.alerts.save();
+        }
+    }
+
     /** Returns the OOM counts to save; null if they have not changed since the last call. */
     public @Nullable OomState takeOoms(String bootId) {
         return sampler.oomLedger(ledger -> ledger.save(bootId));
@@ -37,8 +50,9 @@ public final class SavedState {
     }
 
     public boolean isUnsaved() {
-        return sampler.oomLedger(OomLedger::isUnsaved)
-                || sampler.terminations(all -> all.log().isUnsaved());
+        synchronized (sampler) {
+            return parts.oomLedger.isUnsaved() || parts.terminations.log().isUnsaved() || parts.alerts.isUnsaved();
+        }
     }
 
     /** Call if the state could not be written, or was changed by a scrape: the next {@link #takeOoms} returns it. */

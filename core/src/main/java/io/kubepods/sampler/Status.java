@@ -31,4 +31,5 @@ public record Status(
         long lostLogRecords,
         long checkFailures,
         long droppedProblems,
+        long droppedAlerts,
         long droppedNeeds) {}

@@ -46,6 +46,9 @@ class ReleasesLiveTest {
 
     private static final List<String> FORMATS = List.of("text", "wide", "json", "yaml");
 
+    /** These agents say what they can do, and their plugins have today's package. */
+    private static final Set<String> SINCE_ABILITIES = Set.of("1ed7e784", "40012ceb");
+
     @TempDir
     private Path directory;
 
@@ -88,7 +91,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784"})
+    @ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb"})
     void aReleasedPluginReadsThisAgent(String commit) throws Exception {
 
         try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
@@ -113,7 +116,7 @@ class ReleasesLiveTest {
     }
 
     private static String mainClass(String commit) {
-        return commit.equals("1ed7e784") ? "io.kubepods.plugin.Plugin" : "io.kubepods.agent.plugin.Plugin";
+        return SINCE_ABILITIES.contains(commit) ? "io.kubepods.plugin.Plugin" : "io.kubepods.agent.plugin.Plugin";
     }
 
     /** The template is Guaranteed, so a plugin that finds the raise also raises the request. */
@@ -185,7 +188,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784"})
+    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb"})
     void thisPluginReadsAReleasedAgent(String commit) throws Exception {
         try (RunningJar agent = RunningJar.of(command(commit, "--demo"));
                 SimulatedCluster cluster = new SimulatedCluster(directory)) {
@@ -201,7 +204,7 @@ class ReleasesLiveTest {
             cluster.run("incidents -A").has("OOM");
             Result cart =
                     cluster.run("explain deploy/cart").has(commit.equals("7c3463d") ? "older\\s+agent" : "throttled");
-            boolean lacksAbilities = !commit.equals("1ed7e784");
+            boolean lacksAbilities = !SINCE_ABILITIES.contains(commit);
             assertEquals(lacksAbilities, cart.out().contains("Not checked"), cart.out());
 
             Result advice = cluster.run("advise -A");
@@ -288,12 +291,13 @@ class ReleasesLiveTest {
         assertTrue(ooms.size() > 1 && ends.size() > 5 && oomCounts.size() > 1 && endCounts.size() > 5);
 
         byte[] written = Files.readAllBytes(state);
-        for (String commit : List.of("7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784")) {
+        assertTrue(new String(written, UTF_8).contains("\"alert\":\"oom\""));
+        for (String commit : List.of("7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb")) {
             Files.write(state, written);
             try (RunningJar agent = RunningJar.of(command(commit, flags))) {
                 assertEquals(oomCounts, counts(agent, "container_oom_kills"), commit);
                 assertEquals(ooms, records(get(agent, "oom").path("incidents")), commit);
-                if (Set.of("493012cb", "91f658b8", "1ed7e784").contains(commit)) {
+                if (Set.of("493012cb", "91f658b8", "1ed7e784", "40012ceb").contains(commit)) {
                     assertEquals(ends, records(get(agent, "terminations").path("terminations")));
                     assertEquals(endCounts, counts(agent, "(container_terminations|pod_evictions)"));
                 }

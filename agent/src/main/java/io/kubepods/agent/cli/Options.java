@@ -182,7 +182,7 @@ public final class Options {
             paramLabel = "NAME",
             defaultValue = "full",
             description =
-                    "Series to export: full, lean (for the supplied dashboards and rules), alerts, or essential (throttling, memory, OOM kills and problems). Default: ${DEFAULT-VALUE}")
+                    "Series to export: full, lean (for the supplied dashboards and rules), alerts, essential (throttling, memory, OOM kills and problems), or verdicts (only open alerts). Default: ${DEFAULT-VALUE}")
     private String profile = "";
 
     @Option(

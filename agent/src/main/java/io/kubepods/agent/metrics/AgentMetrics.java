@@ -117,7 +117,10 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
             }
         }
         all.addAll(more);
-        families = all.toList();
+        families = all.toList().stream()
+                .filter(family -> profile.has(family.name()))
+                .map(profile::narrow)
+                .toList();
         process();
         // Micrometer makes kubepods_agent_build_info and kubepods_agent_scan_duration_seconds of these names.
         Gauge.builder("kubepods.agent.build.info", () -> 1)
@@ -189,16 +192,18 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
     public void collect(Scrape scrape) {
         Status status = sampler.status(); // once, so that all values belong to the same moment
         families.forEach(family -> scrape.add(snapshot(family, status)));
-        scrape.add(errors(
+        addErrors(
+                scrape,
                 "kubepods_agent_read_errors_total",
                 "Failed reads of interface files. Missing files and cgroups are not errors.",
                 status.readErrors(),
-                kind -> Labels.of("errno", kind.problem(), "file", kind.file())));
-        scrape.add(errors(
+                kind -> Labels.of("errno", kind.problem(), "file", kind.file()));
+        addErrors(
+                scrape,
                 "kubepods_agent_malformed_files_total",
                 "Interface files with content that no kernel writes. Values that could not be parsed have no series.",
                 status.malformedFiles(),
-                kind -> Labels.of("file", kind.file())));
+                kind -> Labels.of("file", kind.file()));
         registry.getPrometheusRegistry().scrape(this::isInProfile).forEach(scrape::add);
     }
 
@@ -228,11 +233,14 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
         return name.replaceFirst("_total$", "");
     }
 
-    private CounterSnapshot errors(String name, String help, ErrorCounts errors, Function<Kind, Labels> labels) {
+    private void addErrors(Scrape scrape, String name, String help, ErrorCounts errors, Function<Kind, Labels> labels) {
+        if (!profile.has(name)) {
+            return;
+        }
         List<CounterDataPointSnapshot> counters = new ArrayList<>();
         errors.forEach((kind, count) ->
                 counters.add(new CounterDataPointSnapshot(count, labels.apply(kind), null, createdAt)));
-        return new CounterSnapshot(new MetricMetadata(withoutTotal(name), help), counters);
+        scrape.add(new CounterSnapshot(new MetricMetadata(withoutTotal(name), help), counters));
     }
 
     @Override

@@ -17,6 +17,7 @@ public final class AllFamilies {
 
     public static Stream<Family<?>> ofTheNode() {
         return Stream.of(
+                        AlertFamilies.of(Map.of()),
                         ProblemFamilies.ALL,
                         ContainerFamilies.all(true),
                         AdviceFamilies.CONTAINERS,

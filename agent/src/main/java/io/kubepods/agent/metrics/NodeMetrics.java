@@ -3,6 +3,7 @@ package io.kubepods.agent.metrics;
 import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.metrics.exposition.Scrape;
 import io.kubepods.agent.metrics.exposition.Table;
+import io.kubepods.alert.OpenAlert;
 import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.ends.oom.OomSeries;
@@ -49,6 +50,7 @@ public final class NodeMetrics implements MetricSource {
     private final Table<TerminationCount> evictions;
     private final Table<OngoingProblem> problems;
     private final Table<List<OngoingProblem>> problemCount;
+    private final Table<OpenAlert> alerts;
     private final Table<NodeState> node;
     private final MetricSettings settings;
     private final boolean namesProcesses;
@@ -94,6 +96,7 @@ public final class NodeMetrics implements MetricSource {
         evictions = settings.table(TerminationFamilies.PODS, TerminationFamilies::labels);
         problems = settings.table(ProblemFamilies.ALL, ProblemFamilies::labels, problem -> problem);
         problemCount = settings.table(ProblemFamilies.NODE, all -> Labels.EMPTY);
+        alerts = settings.table(AlertFamilies.of(settings.podLabels()), AlertFamilies::labels);
         node = settings.table(NodeFamilies.ALL, state -> Labels.EMPTY);
         pods = settings.table(
                 Stream.of(PodFamilies.ALL, PodFamilies.labels(settings.podLabels()))
@@ -118,10 +121,14 @@ public final class NodeMetrics implements MetricSource {
             TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
             terminations.collect(ends.containers(), scrape);
             evictions.collect(ends.evictions(), scrape);
-            if (wantsProblems(scrape)) {
+            boolean wantsAlerts = alerts.has(scrape, name -> true);
+            if (wantsProblems(scrape) || wantsAlerts) {
                 List<OngoingProblem> ongoing = problems();
                 problems.collect(ongoing, scrape);
                 problemCount.collect(List.of(ongoing), scrape);
+            }
+            if (wantsAlerts) {
+                alerts.collect(reports.alerts(), scrape);
             }
             slices.collect(model.shownSlices(), scrape);
             sliceOoms.collect(ooms.slices(), scrape);

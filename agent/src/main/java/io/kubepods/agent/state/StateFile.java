@@ -1,5 +1,6 @@
 package io.kubepods.agent.state;
 
+import io.kubepods.alert.SavedAlert;
 import io.kubepods.ends.oom.OomState;
 import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.kernel.OncePerHour;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.DateTimeException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,8 +38,12 @@ public final class StateFile {
     private final OncePerHour warning = new OncePerHour();
     private LaterState later = new LaterState();
 
-    /** Older agents neither write nor read the terminations. */
-    public record State(OomState ooms, TerminationLog.State terminations) {}
+    /** Older agents neither write nor read the terminations and the alerts. */
+    public record State(OomState ooms, TerminationLog.State terminations, List<SavedAlert> alerts) {
+        public State(OomState ooms, TerminationLog.State terminations) {
+            this(ooms, terminations, List.of());
+        }
+    }
 
     private StateFile(Path file, String bootId) {
         this.file = file;
@@ -117,9 +123,12 @@ public final class StateFile {
         JsonNode readable = unknown.readable(written);
         OomState ooms = StateJson.MAPPER.treeToValue(readable.required("ooms"), OomState.class);
 
-        State state = new State(ooms, terminations(readable));
+        State state = new State(ooms, terminations(readable), alerts(readable));
         if (state.terminations.equals(TerminationLog.State.EMPTY)) {
             written.asObject().remove("terminations"); // damage is not written back
+        }
+        if (state.alerts.isEmpty()) {
+            written.asObject().remove("alerts");
         }
         unknown.keepDifferences(written, StateJson.MAPPER.readTree(json(state)));
         if (unknown.unreadRecords() > 0) {
@@ -133,12 +142,12 @@ public final class StateFile {
             return Optional.of(state);
         }
         log.info("State file {} is from an earlier boot. Its records are kept.", file);
-        return Optional.of(new State(ooms.afterReboot(), state.terminations.afterReboot()));
+        return Optional.of(new State(ooms.afterReboot(), state.terminations.afterReboot(), state.alerts));
     }
 
     private static byte[] json(State state) {
-        return StateJson.MAPPER.writeValueAsBytes(
-                Map.of("version", VERSION, "ooms", state.ooms, "terminations", state.terminations));
+        return StateJson.MAPPER.writeValueAsBytes(Map.of(
+                "version", VERSION, "ooms", state.ooms, "terminations", state.terminations, "alerts", state.alerts));
     }
 
     private TerminationLog.State terminations(JsonNode written) {
@@ -149,6 +158,17 @@ public final class StateFile {
         } catch (JacksonException | DateTimeException e) {
             log.warn("Ignoring the terminations in state file {}: they are damaged. OOM counts continue.", file);
             return TerminationLog.State.EMPTY;
+        }
+    }
+
+    private List<SavedAlert> alerts(JsonNode written) {
+        try {
+            return written.hasNonNull("alerts")
+                    ? List.of(StateJson.MAPPER.treeToValue(written.get("alerts"), SavedAlert[].class))
+                    : List.of();
+        } catch (JacksonException | DateTimeException | NullPointerException e) {
+            log.warn("Ignoring the alerts in state file {}: they are damaged. Open alerts may be sent again.", file);
+            return List.of();
         }
     }
 

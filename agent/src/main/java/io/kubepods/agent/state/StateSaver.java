@@ -61,15 +61,15 @@ public final class StateSaver {
     private void save(long now, boolean withFloors) {
         saved.markUnsaved();
         OomState state = saved.takeOoms(file.bootId());
-        if (state != null
-                && !file.write(
-                        new StateFile.State(
-                                state, sampler.terminations(all -> all.log().save())),
-                        now)) {
+        if (state != null && !file.write(withTheRest(state), now)) {
             saved.markUnsaved();
         }
         if (withFloors) {
             file.write(saved.floors(), now);
         }
+    }
+
+    private StateFile.State withTheRest(OomState ooms) {
+        return new StateFile.State(ooms, sampler.terminations(all -> all.log().save()), saved.takeAlerts());
     }
 }

@@ -3,6 +3,7 @@ package io.kubepods.agent.view;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.kubepods.diagnosis.Cause;
+import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.ObjectRef;
@@ -134,6 +135,7 @@ record ProblemJson(
                 time,
                 count,
                 before,
+                Course.UNKNOWN,
                 changed,
                 log,
                 commands,

@@ -9,6 +9,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,6 +36,7 @@ final class DeclaredJson {
             Map.entry(Boolean.class, true),
             Map.entry(int[].class, new int[] {1}),
             Map.entry(long[].class, new long[] {1}),
+            Map.entry(Duration.class, Duration.ZERO),
             Map.entry(Instant.class, Instant.EPOCH),
             Map.entry(JsonNode.class, JsonMapper.shared().createObjectNode()));
 

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.Rules;
+import io.kubepods.diagnosis.Alert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +111,37 @@ class RulesTest {
                 assertEquals(linked, problems.get(name), name);
             }
         }
+    }
+
+    /** The limit of Mimir, Grafana Cloud and Azure. */
+    @Test
+    void noGroupHasMoreThanTwentyRules() throws IOException {
+        for (Path file : List.of(Rules.FILE, Rules.PORTABLE)) {
+            Rules.groups(file).forEach(group -> assertTrue(group.path("rules").size() <= 20, text(group, "name")));
+        }
+    }
+
+    /** kube-prometheus-stack lets a critical alert mute the warnings with its name. Grafana's rules cannot query in a template. */
+    @Test
+    void eachAlertOfTheAgentHasOnePortableRule() throws IOException {
+        assertEquals(1, Rules.groups(Rules.PORTABLE).size());
+        Set<String> names = new HashSet<>();
+        List<String> expressions = new ArrayList<>();
+        for (JsonNode rule : Rules.all(Rules.PORTABLE)) {
+            String name = text(rule, "alert");
+            assertTrue(names.add(name) && SEVERITIES.contains(text(rule, "labels", "severity")), name);
+            assertTrue(anchors(MANUAL).contains(name.toLowerCase(Locale.ROOT)), name);
+            assertFalse(rule.toString().matches(".*(query|ALERTS|:kubepods_).*"), name);
+            if (text(rule, "expr").contains("kubepods_alert")) {
+                assertFalse(rule.has("for"), name);
+                expressions.add(text(rule, "expr"));
+            }
+        }
+        assertEquals(
+                Stream.of(Alert.values())
+                        .map(each -> "last_over_time(kubepods_alert{alert=\"" + each.label() + "\"}[5m])")
+                        .toList(),
+                expressions);
     }
 
     private static List<String> anchors(String page) throws IOException {

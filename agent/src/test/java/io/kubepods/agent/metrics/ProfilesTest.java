@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.Format;
+import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -259,6 +261,16 @@ class ProfilesTest {
             int delays = 110; // one container of each pod is throttled
             assertTrue(troubled.alerts <= 4_600 + delays, troubled::toString);
             assertTrue(usual.lean <= 9_000 + delays && usual.lean + usual.leanCadvisor < 13_500, usual::toString);
+        }
+    }
+
+    @Test
+    void healthyPodsHaveNoSeriesInTheProfileVerdicts(@TempDir Path directory) throws IOException {
+        try (AlertNode node = new AlertNode(directory, "verdicts", 60)) {
+            IntStream.range(0, 110).forEach(pod -> node.run("shop", "api-" + pod));
+            node.pass(35 * 60);
+
+            assertEquals(Set.of(List.of()), Set.copyOf(node.scrapes));
         }
     }
 

@@ -17,6 +17,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** The recording rules and alerts for Prometheus. */
 public final class Rules {
     public static final Path FILE = Repository.path("deploy/rules/kubepods-exporter.rules.yaml");
+    public static final Path PORTABLE = FILE.resolveSibling("portable.rules.yaml");
 
     private Rules() {}
 
@@ -67,10 +68,16 @@ public final class Rules {
     }
 
     public static List<JsonNode> all() throws IOException {
+        return all(FILE);
+    }
+
+    public static List<JsonNode> all(Path file) throws IOException {
         List<JsonNode> rules = new ArrayList<>();
-        for (JsonNode group : new YAMLMapper().readTree(Files.readString(FILE)).path("groups")) {
-            group.path("rules").forEach(rules::add);
-        }
+        groups(file).forEach(group -> group.path("rules").forEach(rules::add));
         return rules;
+    }
+
+    public static JsonNode groups(Path file) throws IOException {
+        return new YAMLMapper().readTree(Files.readString(file)).path("groups");
     }
 }

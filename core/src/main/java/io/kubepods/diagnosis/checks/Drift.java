@@ -1,19 +1,22 @@
 package io.kubepods.diagnosis.checks;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trigger;
 import java.util.List;
 
 public final class Drift implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "drift",
-                Scope.POD_AND_CONTAINERS,
-                "A kernel file of the pod or a container has another value than the spec asks for, in two reads in a row. If the file was right before, it must differ for 30 s, because a resize may reach the kernel before the agent.",
-                "Find out what wrote it: a tool on the node, an NRI plugin, or a resize that failed. A new pod gets the spec's values.");
+                        "drift",
+                        Scope.POD_AND_CONTAINERS,
+                        "A kernel file of the pod or a container has another value than the spec asks for, in two reads in a row. If the file was right before, it must differ for 30 s, because a resize may reach the kernel before the agent.",
+                        "Find out what wrote it: a tool on the node, an NRI plugin, or a resize that failed. A new pod gets the spec's values.")
+                .alerts(Trigger.after(Alert.PROBLEM, 29));
     }
 
     @Override

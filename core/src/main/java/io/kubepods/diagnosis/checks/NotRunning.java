@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.Unready;
 import java.time.Duration;
@@ -30,7 +31,8 @@ public final class NotRunning implements Check {
                         "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. If a main"
                                 + " container has not succeeded and has no cgroup, but the agent saw no abnormal termination, this is only a note.",
                         FIX)
-                .with(Trait.OF_STATUS, Trait.FOLLOWS_TERMINATION, Trait.IN_CURRENT_LOG);
+                .with(Trait.OF_STATUS, Trait.FOLLOWS_TERMINATION, Trait.IN_CURRENT_LOG)
+                .alerts(Trigger.STAYS_DOWN);
     }
 
     @Override

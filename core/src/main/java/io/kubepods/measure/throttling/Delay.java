@@ -24,6 +24,9 @@ public record Delay(@Nullable Double seconds, boolean isAtLimit, double pausedSh
 
     public static final int MINUTES = 15;
 
+    /** The history of a CPU limit is longer, to find delays that are long but rare. */
+    public static final int RARE_MINUTES = 60;
+
     /** A delay that has stayed away for longer is over. */
     public static final int RECENT_MINUTES = 6;
 

@@ -11,7 +11,7 @@ public final class DelayHistory {
 
     final DelayEstimator estimator;
     private final RecentMaxima lastMinute = new RecentMaxima(13, Duration.ofSeconds(5));
-    private final RecentMaxima minutes = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
+    private final RecentMaxima minutes = new RecentMaxima(Delay.RARE_MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima burstCores = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima coresOfLastMinute = new RecentMaxima(2, Duration.ofMinutes(1));
     private long now;

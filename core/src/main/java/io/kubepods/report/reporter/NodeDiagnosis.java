@@ -1,5 +1,7 @@
 package io.kubepods.report.reporter;
 
+import io.kubepods.alert.Harm;
+import io.kubepods.alert.PodHarms;
 import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
@@ -57,12 +59,15 @@ final class NodeDiagnosis {
     }
 
     Diagnosis of(PodState pod) {
-        return guarded(() -> withoutValues(pod)
-                .map(each -> RaiseValues.addTo(
-                        each,
-                        model.recommendation(pod.namespace(), pod.name()),
-                        pod.spec(),
-                        model.node().get(0).status())));
+        return guarded(() -> withoutValues(pod).map(each -> withValues(each, pod.namespace(), pod.name(), pod.spec())));
+    }
+
+    private Problem withValues(Problem problem, String namespace, String name, PodSpec spec) {
+        return RaiseValues.addTo(
+                problem,
+                model.recommendation(namespace, name),
+                spec,
+                model.node().get(0).status());
     }
 
     /** Its fixes lack the recommended values. Call within {@link #guarded}. */
@@ -73,11 +78,19 @@ final class NodeDiagnosis {
     /** For a pod without a cgroup. */
     Diagnosis ofEnded(String uid, String namespace, String name) {
         return guarded(() -> Diagnosis.ordered(ends(uid, namespace, name), List.of())
-                .map(each -> RaiseValues.addTo(
-                        each,
-                        model.recommendation(namespace, name),
-                        PodSpec.NONE,
-                        model.node().get(0).status())));
+                .map(each -> withValues(each, namespace, name, PodSpec.NONE)));
+    }
+
+    /** @param state null for a pod without a cgroup, whose problems already have their values */
+    List<Harm> harms(PodHarms harms, List<Problem> problems, @Nullable PodState state) {
+        try {
+            return harms.of(
+                    problems,
+                    each -> state == null ? each : withValues(each, state.namespace(), state.name(), state.spec()));
+        } catch (RuntimeException bug) {
+            model.checkFailures.add(bug);
+            return List.of();
+        }
     }
 
     /** A bug outside the checks costs only the verdicts on one pod. */

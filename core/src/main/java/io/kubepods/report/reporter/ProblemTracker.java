@@ -1,5 +1,7 @@
 package io.kubepods.report.reporter;
 
+import io.kubepods.alert.Harm;
+import io.kubepods.alert.PodHarms;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
@@ -75,6 +77,8 @@ public final class ProblemTracker {
     private static final class Tracked {
         final Map<Key, Found> held = new HashMap<>(0);
         List<OngoingProblem> problems = List.of();
+        List<Harm> harms = List.of();
+        boolean isWaitingForNames;
         long turn;
 
         @Nullable
@@ -127,12 +131,15 @@ public final class ProblemTracker {
             PodState state = subject.state;
             Pod version = state == null ? null : state.pod();
             int ends = endsOfPod.getOrDefault(subject.uid, 0);
-            if (due-- > 0 || pod.turn == 0 || pod.hashOfEnds != ends || !Objects.equals(pod.version, version)) {
+            boolean hasNews = pod.hashOfEnds != ends || pod.isWaitingForNames || !Objects.equals(pod.version, version);
+            if (due-- > 0 || pod.turn == 0 || hasNews) {
                 pod.forgetOutdated(version);
                 pod.turn = ++turns;
                 pod.version = version;
                 pod.hashOfEnds = ends;
-                List<OngoingProblem> found = ongoing(subject, diagnose(subject, node), now);
+                List<Problem> diagnosed = diagnose(subject, node);
+                findHarms(subject, diagnosed, node, time);
+                List<OngoingProblem> found = ongoing(subject, diagnosed, now);
                 if (!found.equals(pod.problems)) {
                     pod.problems = found;
                     hasChanged = true;
@@ -143,6 +150,18 @@ public final class ProblemTracker {
         }
         boolean hasLostPods = all.size() != problems.size() + leftOut.size();
         return hasChanged || hasLostPods ? bounded(all) : problems;
+    }
+
+    /** Returns those of the last {@link #update}. */
+    public List<Harm> harms() {
+        return tracked.values().stream().flatMap(pod -> pod.harms.stream()).toList();
+    }
+
+    private void findHarms(Subject subject, List<Problem> problems, NodeDiagnosis node, Instant time) {
+        PodHarms harms =
+                new PodHarms(subject.uid, subject.namespace, subject.name, pods.apply(subject.uid), node.ends(), time);
+        subject.tracked.isWaitingForNames = !problems.isEmpty() && harms.isWaitingForNames();
+        subject.tracked.harms = node.harms(harms, problems, subject.state);
     }
 
     /** The record of an OOM kill gets its container some seconds later. */

@@ -11,11 +11,14 @@ import io.kubepods.lab.prometheus.RunningPrometheus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The agent, a real Prometheus and Debian's {@code prometheus-alertmanager} deliver alerts to a webhook. */
 class PrometheusAlertmanagerLiveTest {
@@ -54,6 +57,34 @@ class PrometheusAlertmanagerLiveTest {
                 // Any message about cart or batch would come before this one.
                 node.rollOut("stray", "old", "", "");
                 assertEquals("platform: 10 x KubepodsThrottled of stray", next(alertmanager));
+            }
+        }
+    }
+
+    /** A group that has been sent waits an hour here, so a message that shares one never arrives. */
+    @Test
+    void aCriticalAlertDoesNotWaitForAnotherMessage() throws Exception {
+        try (RunningAlertmanager alertmanager =
+                new RunningAlertmanager(directory, RunningAlertmanager.shippedRoute(), "0s", "1h", "4h")) {
+            for (Map<String, String> alert : List.of(
+                    Map.of("alertname", "KubepodsNodeNearEviction", "severity", "warning", "instance", "n1"),
+                    Map.of("alertname", "KubepodsNodeOom", "severity", "critical", "instance", "n1"),
+                    Map.of("alertname", "KubepodsNodeOom", "severity", "critical", "instance", "n2"),
+                    Map.of("alertname", "KubepodsOom", "severity", "warning", "workload", "api", "pod", "api-0"),
+                    Map.of(
+                            "alertname",
+                            "KubepodsOomLoop",
+                            "severity",
+                            "critical",
+                            "workload",
+                            "api",
+                            "pod",
+                            "api-0"))) {
+                alertmanager.post(List.of(alert), List.of());
+
+                assertEquals(
+                        JsonMapper.shared().valueToTree(alert),
+                        alertmanager.messages.take().path("commonLabels"));
             }
         }
     }

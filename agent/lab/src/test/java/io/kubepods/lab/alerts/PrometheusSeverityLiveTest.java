@@ -4,6 +4,7 @@ import io.kubepods.agent.Sources;
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.Rules;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,7 @@ class PrometheusSeverityLiveTest {
 
     @Test
     void eachAlertHasItsWorkloadAndTheSeverityOfItsPod(@TempDir Path directory) throws Exception {
-        SimulatedRuler ruler = new SimulatedRuler();
+        SimulatedRuler ruler = new SimulatedRuler(Rules.FILE);
         Path files = directory.resolve("demo");
         try (DemoNode demo = DemoNode.create(files, START);
                 Sources node = new Sources(Fixtures.config(files), () -> second * 1_000_000_000L)) {

@@ -9,35 +9,63 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Debian's {@code prometheus-alertmanager} with the shipped route. All receivers send to {@link #messages}. */
-final class RunningAlertmanager implements AutoCloseable {
-    final BlockingQueue<JsonNode> messages = new LinkedBlockingQueue<>();
+/** Debian's {@code prometheus-alertmanager}. All receivers send to {@link #messages}. */
+public final class RunningAlertmanager implements AutoCloseable {
+    /** The default of kube-prometheus-stack, with a webhook for its receiver, and without the Watchdog. */
+    public static final String STACK = """
+            inhibit_rules:
+            - {source_matchers: [severity = critical], target_matchers: [severity =~ warning|info], equal: [namespace, alertname]}
+            - {source_matchers: [severity = warning], target_matchers: [severity = info], equal: [namespace, alertname]}
+            route:
+              group_by: [namespace]
+              receiver: team
+            receivers: [{name: team, webhook_configs: [{url: "https://chat.example.com/team"}]}]
+            """;
+
+    public final BlockingQueue<JsonNode> messages = new LinkedBlockingQueue<>();
 
     private final HttpServer webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final Process process;
     private final String address;
 
+    /** With the shipped route. */
     RunningAlertmanager(Path directory, String repeatInterval) throws IOException {
+        this(directory, shippedRoute(), "10s", "1s", repeatInterval);
+    }
+
+    static String shippedRoute() throws IOException {
+        return Files.readString(Rules.FILE.resolveSibling("alertmanager.yaml"));
+    }
+
+    public RunningAlertmanager(
+            Path directory, String route, String groupWait, String groupInterval, String repeatInterval)
+            throws IOException {
         webhook.createContext("/", exchange -> {
             messages.add(JsonMapper.shared().readTree(exchange.getRequestBody()));
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
         webhook.start();
-        String config = Files.readString(Rules.FILE.resolveSibling("alertmanager.yaml"))
-                .replace(
+        String config = route.replace(
                         "https://chat.example.com",
                         "http://127.0.0.1:" + webhook.getAddress().getPort())
                 .replace(
                         "\nroute:",
-                        "\nroute:\n  group_wait: 10s\n  group_interval: 1s\n  repeat_interval: " + repeatInterval);
+                        "\nroute:\n  group_wait: %s\n  group_interval: %s\n  repeat_interval: %s"
+                                .formatted(groupWait, groupInterval, repeatInterval));
         Path log = directory.resolve("alertmanager.log");
         process = new ProcessBuilder(
                         "prometheus-alertmanager",
@@ -54,6 +82,25 @@ final class RunningAlertmanager implements AutoCloseable {
     /** The line for Prometheus' configuration. */
     String alerting() {
         return "alerting: {alertmanagers: [{static_configs: [{targets: ['" + address + "']}]}]}\n";
+    }
+
+    String url() {
+        return "http://" + address;
+    }
+
+    /** Sends alerts as a ruler does. */
+    public void post(Collection<Map<String, String>> firing, Collection<Map<String, String>> resolved)
+            throws IOException {
+        Instant now = Instant.now();
+        List<Object> alerts = new ArrayList<>();
+        firing.forEach(each -> alerts.add(
+                Map.of("labels", each, "endsAt", now.plusSeconds(3_600).toString())));
+        resolved.forEach(each -> alerts.add(Map.of("labels", each, "endsAt", now.toString())));
+        URLConnection request = URI.create(url() + "/api/v2/alerts").toURL().openConnection();
+        request.setDoOutput(true);
+        request.setRequestProperty("Content-Type", "application/json");
+        JsonMapper.shared().writeValue(request.getOutputStream(), alerts);
+        request.getInputStream().close();
     }
 
     void silence(String matcher) throws IOException, InterruptedException {

@@ -35,6 +35,8 @@ class PrometheusRulesLiveTest {
         promtool("check", "rules", RULES.resolve("kubepods-exporter.rules.yaml").toString());
         promtool("test", "rules", RULES.resolve("kubepods-exporter.test.yaml").toString());
         promtool("test", "rules", RULES.resolve("owners.test.yaml").toString());
+        promtool("check", "rules", Rules.PORTABLE.toString());
+        promtool("test", "rules", RULES.resolve("portable.test.yaml").toString());
     }
 
     /** The recipe of the manual for a ruler that rejects the template function query. */

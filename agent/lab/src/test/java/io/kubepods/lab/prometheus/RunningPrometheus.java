@@ -114,7 +114,7 @@ public final class RunningPrometheus implements AutoCloseable {
         assertEquals("", query("count(count_over_time((" + failed + ")[1h:1s]))"));
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + port;
     }
 

@@ -1,6 +1,7 @@
 package io.kubepods.lab.replay;
 
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.support.Rules;
 import io.kubepods.lab.alerts.SimulatedRuler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class PrometheusHealthyWaveLiveTest {
     @ParameterizedTest
     @MethodSource("waves")
     void onlyLeaksAndStarvedPodsAlert(Recording wave, @TempDir Path directory) throws Exception {
-        SimulatedRuler ruler = new SimulatedRuler();
+        SimulatedRuler ruler = new SimulatedRuler(Rules.FILE);
         Replay.watch(wave, directory, (plain, now) -> ruler.scrapeIfDue(new NodeMetrics(plain.agent.sampler()), now));
 
         ruler.expect("group(count_over_time(namespace_pod_container:kubepods_working_set:ratio[1d:1m]) > 15)", "{}");

@@ -3,12 +3,15 @@ package io.kubepods.diagnosis.checks.cpu;
 import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.host.CpuStolen;
@@ -24,6 +27,10 @@ public final class CpuContention implements Check {
     /** An idle container has no share of waiting. */
     private static final double IDLE_CORES = 0.001;
 
+    /** From 15 on, it has waited for a quarter of the time. A delay alone opens no alert, because most pods of a busy node have one. */
+    public static final Trigger TRIGGER =
+            Trigger.after(Alert.CPU_CONTENTION, 14).fromSeverity(15);
+
     @Override
     public Kind kind() {
         return new Kind(
@@ -34,7 +41,8 @@ public final class CpuContention implements Check {
                                 + " Neither does throttling. If steal time explains the wait, that is reported instead.",
                         "Raise `requests.cpu`, which decides its share of a busy node, or limit the pods that use more than they request.",
                         Set.of(ListenOverflows.class))
-                .with(Trait.SLOWS_PROGRAM, Trait.OF_NODE);
+                .with(Trait.SLOWS_PROGRAM, Trait.OF_NODE)
+                .alerts(TRIGGER);
     }
 
     @Override
@@ -70,6 +78,7 @@ public final class CpuContention implements Check {
                 : "by up to about " + HumanUnits.delay(recurring.seconds());
         return Problem.titled("other work on the node delays it " + how)
                 .severity(Math.max(recurring.severity(recurring.seconds()), waitsMuch ? 60 * share : 0))
+                .course(new Course(null, null, waitsMuch))
                 .evidence(recurring.evidence())
                 .evidence(waitsMuch ? "It waited " + percent(share) + " of the last minute for CPUs." : "")
                 .evidence(BusyNeighbours.inShortages(facts.neighbours()))

@@ -3,9 +3,12 @@ package io.kubepods.diagnosis.checks.cpu;
 import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
+import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.throttling.Delay;
 import io.kubepods.measure.throttling.DelayEstimator;
@@ -13,8 +16,11 @@ import java.util.Objects;
 
 /** The title and the severity of all kinds of throttling. Both come from the delay that one CPU limit causes. */
 final class LimitDelay {
+    /** The first and the latest delay must be this far apart. A batch of a few minutes is no reason for a message. */
+    static final Trigger TRIGGER = Trigger.after(Alert.THROTTLED, 9);
+
     /** Leaves room for a cause that comes first. */
-    private static final int WORST_INFO = RecurringDelay.LEAST_WARNING - 2;
+    private static final int WORST_INFO = Problem.WARNING - 2;
 
     /** A second is the default timeout of a probe, and from 15 on a problem can explain its failure. */
     private static final int SEVERITY_OF_SECOND = 15;
@@ -91,6 +97,14 @@ final class LimitDelay {
         return seconds() > 0;
     }
 
+    /** Has 0 seconds if the container does not catch up. */
+    private Course course() {
+        return new Course(
+                recurring.lasted(),
+                seconds() < DelayEstimator.AT_LIMIT_SECONDS ? Math.round(100 * seconds()) / 100.0 : 0,
+                true);
+    }
+
     private String longer() {
         return slowdown() < 2
                 ? percent(Math.max(0.01, slowdown() - 1)) + " longer"
@@ -100,6 +114,7 @@ final class LimitDelay {
     Problem.Builder problem(String how) {
         Problem.Builder problem = Problem.titled(title(how))
                 .severity(severity())
+                .course(isWarning() ? course() : Course.UNKNOWN)
                 .lacks(Problem.CPU)
                 .chart(Problem.THROTTLED);
         if (isJob() || !hasDelayInTitle()) {

@@ -28,7 +28,8 @@ public final class PodThrottled implements Check {
                         "Raise the pod's CPU limit. That is `spec.resources.limits.cpu`, or else the sum of the containers' `limits.cpu`."
                                 + " If a sidecar uses 60 % of the limit or more, give the sidecar a limit of its own instead.",
                         Set.of(ListenOverflows.class))
-                .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING);
+                .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING)
+                .alerts(LimitDelay.TRIGGER);
     }
 
     @Override

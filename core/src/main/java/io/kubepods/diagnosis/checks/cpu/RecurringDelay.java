@@ -10,11 +10,15 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides whether a delay keeps returning, and so deserves a warning. */
 final class RecurringDelay {
-    static final int LEAST_WARNING = 20;
+    /** A delay of this many times the threshold also counts if it is rare. */
+    private static final int LONG = 4;
+
+    private static final int RARE_OCCURRENCES = 5;
 
     private final Facts facts;
     private final Delay delay;
@@ -48,18 +52,29 @@ final class RecurringDelay {
                         0,
                         Duration.between(start, facts.time()).minus(Delay.START).toMinutes()))
                 .min()
-                .orElse(Delay.MINUTES);
+                .orElse(Delay.RARE_MINUTES);
     }
 
-    /** A long streak that is over counts once. */
-    private int delayedMinutes(int last) {
+    /** Returns the ages of the delayed minutes, the newest first. A long streak that is over counts once. */
+    private List<Integer> delayedMinutes(int last) {
         boolean isStreakOver = !wasAtLimit(0) && !wasAtLimit(1);
-        int count = 0;
-        for (int age = 0; age < Math.min(last, minutes.size()); age++) {
-            boolean isSameStreak = isStreakOver && wasAtLimit(age) && wasAtLimit(age + 1);
-            count += minutes.get(age) >= threshold && !isSameStreak ? 1 : 0;
-        }
-        return count;
+        return IntStream.range(0, Math.min(last, minutes.size()))
+                .filter(age -> minutes.get(age) >= threshold)
+                .filter(age -> !(isStreakOver && wasAtLimit(age) && wasAtLimit(age + 1)))
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the ages of the minutes in which a long delay began, the newest first. */
+    private List<Integer> longDelays() {
+        return IntStream.range(0, minutes.size())
+                .filter(age -> wasLong(age) && !wasLong(age + 1))
+                .boxed()
+                .toList();
+    }
+
+    private boolean wasLong(int age) {
+        return age < minutes.size() && minutes.get(age) >= LONG * threshold;
     }
 
     private boolean wasAtLimit(int age) {
@@ -67,23 +82,52 @@ final class RecurringDelay {
     }
 
     boolean exists() {
-        return delayedMinutes(Delay.MINUTES) >= Delay.RECURRING && delayedMinutes(Delay.RECENT_MINUTES) > 0;
+        return isFrequent() || isLongButRare();
+    }
+
+    private boolean isFrequent() {
+        return delayedMinutes(Delay.MINUTES).size() >= Delay.RECURRING
+                && !delayedMinutes(Delay.RECENT_MINUTES).isEmpty();
+    }
+
+    /** It is over when it has stayed away for twice its usual gap. */
+    private boolean isLongButRare() {
+        List<Integer> ages = longDelays();
+        return ages.size() >= RARE_OCCURRENCES && ages.get(0) <= 2 * span(ages) / (ages.size() - 1);
+    }
+
+    private static int span(List<Integer> ages) {
+        return ages.get(ages.size() - 1) - ages.get(0);
+    }
+
+    /** Call only if it {@link #exists}. */
+    Duration lasted() {
+        int frequent = isFrequent() ? span(delayedMinutes(Delay.MINUTES)) : 0;
+        return Duration.ofMinutes(Math.max(frequent, isLongButRare() ? span(longDelays()) : 0));
     }
 
     /** Call only if it {@link #exists}. Between rare bursts, the last minute does not show why there is a warning. */
     double seconds() {
         double last = Objects.requireNonNullElse(delay.seconds(), 0.0);
-        return last >= threshold
-                ? last
-                : Collections.max(minutes.subList(0, Math.min(Delay.RECENT_MINUTES, minutes.size())));
+        if (last >= threshold) {
+            return last;
+        }
+        return isFrequent()
+                ? Collections.max(minutes.subList(0, Math.min(Delay.RECENT_MINUTES, minutes.size())))
+                : minutes.get(longDelays().get(0));
     }
 
     double severity(double seconds) {
-        return Math.min(Problem.WORST_WARNING, LEAST_WARNING + 10 * Math.log(seconds / threshold));
+        return Math.min(Problem.WORST_WARNING, Problem.WARNING + 10 * Math.log(seconds / threshold));
     }
 
     String evidence() {
-        return "The delay reached " + HumanUnits.delay(threshold) + " in " + delayedMinutes(Delay.MINUTES)
-                + " of the last " + minutes.size() + " minutes.";
+        if (!isFrequent()) {
+            return "The delay reached " + HumanUnits.delay(LONG * threshold) + " on "
+                    + longDelays().size() + " occasions in the last " + minutes.size() + " minutes.";
+        }
+        return "The delay reached " + HumanUnits.delay(threshold) + " in "
+                + delayedMinutes(Delay.MINUTES).size() + " of the last " + Math.min(Delay.MINUTES, minutes.size())
+                + " minutes.";
     }
 }

@@ -25,13 +25,14 @@ public final class ThrottledInBursts implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "throttled_in_bursts",
-                Scope.RUNNING_CONTAINER,
-                "Less than a quarter of all periods were throttled, but at least half of them in one second of the last minute, or in 36 seconds"
-                        + " of the last hour. Requests that arrive in such a second are slow, although averages look fine. It is a warning if"
-                        + " the delay keeps returning as for `throttled`, however few periods are throttled.",
-                "Raise `limits.cpu` until it covers the bursts. The request can stay.",
-                Set.of(ListenOverflows.class));
+                        "throttled_in_bursts",
+                        Scope.RUNNING_CONTAINER,
+                        "Less than a quarter of all periods were throttled, but at least half of them in one second of the last minute, or in 36 seconds"
+                                + " of the last hour. Requests that arrive in such a second are slow, although averages look fine. It is a warning if"
+                                + " the delay keeps returning as for `throttled`, however few periods are throttled.",
+                        "Raise `limits.cpu` until it covers the bursts. The request can stay.",
+                        Set.of(ListenOverflows.class))
+                .alerts(LimitDelay.TRIGGER);
     }
 
     @Override

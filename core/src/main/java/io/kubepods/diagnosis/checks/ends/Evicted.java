@@ -2,10 +2,12 @@ package io.kubepods.diagnosis.checks.ends;
 
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.termination.Shortage;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
@@ -18,10 +20,11 @@ public final class Evicted implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.END,
-                "The kubelet ended the pod, because the node was short of memory, disk space or process ids, or the pod used more storage than its limit.",
-                "Give each pod requests that cover its use. For memory, `explain` names the pods that grew.");
+                        ID,
+                        Scope.END,
+                        "The kubelet ended the pod, because the node was short of memory, disk space or process ids, or the pod used more storage than its limit.",
+                        "Give each pod requests that cover its use. For memory, `explain` names the pods that grew.")
+                .alerts(Trigger.at(Alert.EVICTED, 1));
     }
 
     @Override

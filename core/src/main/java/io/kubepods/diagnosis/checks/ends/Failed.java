@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.measure.history.Growth;
@@ -29,7 +30,8 @@ public final class Failed implements Check {
                         Scope.END,
                         "The program exited with an error, or crashed.",
                         "Fix the error in its last log. If a rollout has caused it, go back to the last healthy revision.")
-                .with(Trait.IN_LAST_LOG, Trait.OF_PROGRAM);
+                .with(Trait.IN_LAST_LOG, Trait.OF_PROGRAM)
+                .alerts(Trigger.CRASH_LOOP);
     }
 
     @Override

@@ -46,19 +46,23 @@ final class GrowthEvidence {
     /** Replaces the fix if steady growth has filled the limit that was hit. */
     static Problem.Builder suspectLeak(Problem.Builder problem, Termination end) {
         OomIncident oom = end.oom();
+        Trend trend = leak(end);
+        if (oom == null || trend == null) {
+            return problem;
+        }
+        problem.fix("Look for a leak. " + GrowthWords.delay(trend, oom.limitBytes(), "the next kill"));
+        return oom.cause() == OomCause.CONTAINER_LIMIT ? problem.then(GrowthWords.GAIN_TIME) : problem;
+    }
+
+    /** Returns the steady growth that has filled the limit of an OOM kill; null if there was none. */
+    static @Nullable Trend leak(Termination end) {
+        OomIncident oom = end.oom();
         Trend trend =
                 end.containers().isEmpty() ? null : trend(end, end.containers().get(0));
         if (oom == null || trend == null || !Value.isNumber(oom.limitBytes())) {
-            return problem;
+            return null;
         }
-        long limit = oom.limitBytes();
-
-        boolean isCause = 2 * trend.peakBytes() >= limit && !Value.isNumber(oom.unattributedBytes());
-        if (!isCause) {
-            return problem;
-        }
-        problem.fix("Look for a leak. " + GrowthWords.delay(trend, limit, "the next kill"));
-        return oom.cause() == OomCause.CONTAINER_LIMIT ? problem.then(GrowthWords.GAIN_TIME) : problem;
+        return 2 * trend.peakBytes() >= oom.limitBytes() && !Value.isNumber(oom.unattributedBytes()) ? trend : null;
     }
 
     /** Returns null also if a jump at the end was larger than the steady growth. */

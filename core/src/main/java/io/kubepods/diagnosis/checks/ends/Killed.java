@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
 
@@ -19,7 +20,8 @@ public final class Killed implements Check {
                         Scope.END,
                         "The container ended with the exit code of SIGKILL or SIGTERM, but no OOM kill or probe explains it.",
                         FIX)
-                .with(Trait.IN_LAST_LOG);
+                .with(Trait.IN_LAST_LOG)
+                .alerts(Trigger.CRASH_LOOP);
     }
 
     @Override

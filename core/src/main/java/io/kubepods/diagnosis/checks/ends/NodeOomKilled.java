@@ -2,10 +2,12 @@ package io.kubepods.diagnosis.checks.ends;
 
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
@@ -24,7 +26,8 @@ public final class NodeOomKilled implements Check {
                                 + " memory before the kubelet could evict a pod.",
                         "Raise the pods' `requests.memory` to what they use, and limit those that grew.",
                         OomEvidence.EXPLAINS)
-                .with(Trait.OF_NODE);
+                .with(Trait.OF_NODE)
+                .alerts(Trigger.at(Alert.NODE_OOM_VICTIM, 1));
     }
 
     @Override

@@ -3,11 +3,13 @@ package io.kubepods.diagnosis.checks.ends;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Step;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.EndedContainer;
@@ -16,6 +18,7 @@ import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.PodMemoryLimit;
+import java.time.Duration;
 import java.util.Objects;
 
 public final class OomKilled implements Check {
@@ -23,17 +26,21 @@ public final class OomKilled implements Check {
 
     private static final String AGAIN = ". If it is killed again, find out what fills the memory.";
 
+    /** Workers that are killed within a shorter time are no loop. The kubelet waits so long before a second restart. */
+    private static final Duration SEPARATE_KILLS = Duration.ofSeconds(10);
+
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.END,
-                "The kernel killed a process at the memory limit of its container, of its pod, or of a cgroup inside the container. The"
-                        + " kernel's counters decide, because the pod's status can miss an OOM kill, or claim one that did not happen."
-                        + " Look at the working set before the kill. A leak, or a cache without a bound, grows steadily after each start."
-                        + " Under a limit that is too low, the kill comes at the start or with a peak of load.",
-                "Look for a leak. If there is none, raise the limit that was hit.",
-                OomEvidence.EXPLAINS);
+                        ID,
+                        Scope.END,
+                        "The kernel killed a process at the memory limit of its container, of its pod, or of a cgroup inside the container. The"
+                                + " kernel's counters decide, because the pod's status can miss an OOM kill, or claim one that did not happen."
+                                + " Look at the working set before the kill. A leak, or a cache without a bound, grows steadily after each start."
+                                + " Under a limit that is too low, the kill comes at the start or with a peak of load.",
+                        "Look for a leak. If there is none, raise the limit that was hit.",
+                        OomEvidence.EXPLAINS)
+                .alerts(Trigger.at(Alert.OOM, 1), Trigger.at(Alert.OOM_LOOP, 3).spanning(SEPARATE_KILLS));
     }
 
     @Override
@@ -47,6 +54,11 @@ public final class OomKilled implements Check {
         GrowthEvidence.suspectLeak(OomEvidence.add(problem, end), end);
         RuntimeEvidence.addToOomKill(problem, end);
         return Result.of(problem);
+    }
+
+    /** True if steady growth has filled the limit that was hit. */
+    public static boolean suspectsLeak(Termination end) {
+        return GrowthEvidence.leak(end) != null;
     }
 
     private static Problem.Builder ofStatus(Termination end) {

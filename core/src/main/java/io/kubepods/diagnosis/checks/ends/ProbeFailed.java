@@ -1,11 +1,13 @@
 package io.kubepods.diagnosis.checks.ends;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
@@ -35,7 +37,10 @@ public final class ProbeFailed implements Check {
                         Trait.MAY_BE_UNPROVEN,
                         Trait.IN_LAST_LOG,
                         Trait.IN_CURRENT_LOG,
-                        Trait.OF_PROGRAM);
+                        Trait.OF_PROGRAM)
+                .alerts(
+                        Trigger.at(Alert.RESTARTS_WHILE_THROTTLED, 2).onlyIf(ProbeFailed::wasThrottled),
+                        Trigger.CRASH_LOOP);
     }
 
     @Override
@@ -77,6 +82,10 @@ public final class ProbeFailed implements Check {
                         .fixedBy(slow.fixedBy())
                         .lacks(slow.resource())
                         .chart(slow.chart()));
+    }
+
+    private static boolean wasThrottled(Termination end) {
+        return end.containers().stream().anyMatch(EndedContainer::wasThrottled);
     }
 
     private static String settings(Lifecycle.Probe probe) {

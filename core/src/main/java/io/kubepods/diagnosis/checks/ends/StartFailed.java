@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.model.kubelet.ContainerExit;
@@ -18,7 +19,8 @@ public final class StartFailed implements Check {
                         Scope.END,
                         "The container runtime could not start the container's command.",
                         "Check the command, the image and the mounts. The plugin shows the runtime's message.")
-                .with(Trait.OF_PROGRAM);
+                .with(Trait.OF_PROGRAM)
+                .alerts(Trigger.CRASH_LOOP);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.model.kubelet.Lifecycle;
@@ -14,11 +15,12 @@ public final class Stopped implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.END,
-                "Kubernetes stopped the pod or a container for another reason: a taint, a deadline, the node's shutdown or restart, a failed admission, a"
-                        + " lost sandbox or a failed postStart hook.",
-                "Read the pod's Events. For a lost sandbox or a restart of the node, look at the node and not at the pod.");
+                        ID,
+                        Scope.END,
+                        "Kubernetes stopped the pod or a container for another reason: a taint, a deadline, the node's shutdown or restart, a failed admission, a"
+                                + " lost sandbox or a failed postStart hook.",
+                        "Read the pod's Events. For a lost sandbox or a restart of the node, look at the node and not at the pod.")
+                .alerts(Trigger.CRASH_LOOP);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.host.CgroupDrivers;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Killer;
@@ -23,7 +24,8 @@ public final class StoppedForCgroupDrivers implements Check {
                                 + " empty. systemd may then take controllers away from it, and the kubelet restarts the pod to repair that.",
                         CgroupDrivers.FIX,
                         Set.of(CgroupDrivers.class))
-                .with(Trait.MAY_BE_UNPROVEN);
+                .with(Trait.MAY_BE_UNPROVEN)
+                .alerts(Trigger.CRASH_LOOP);
     }
 
     @Override

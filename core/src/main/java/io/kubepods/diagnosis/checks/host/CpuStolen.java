@@ -10,6 +10,7 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
+import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.host.Host;
 import io.kubepods.measure.node.Measurements;
@@ -33,7 +34,8 @@ public final class CpuStolen implements Check {
                                 + " (steal time). It is not reported for a container that is ready and idle.",
                         FIX,
                         Set.of(ListenOverflows.class))
-                .with(Trait.SLOWS_PROGRAM);
+                .with(Trait.SLOWS_PROGRAM)
+                .alerts(CpuContention.TRIGGER);
     }
 
     @Override

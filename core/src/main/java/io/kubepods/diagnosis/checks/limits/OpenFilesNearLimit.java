@@ -1,8 +1,10 @@
 package io.kubepods.diagnosis.checks.limits;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.limits.Limits;
@@ -14,12 +16,13 @@ public final class OpenFilesNearLimit implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.RUNNING_CONTAINER,
-                "A process of the container has 90 % of the file descriptors that its limit allows. At the limit, it cannot open files or accept"
-                        + " connections. This needs the level `standard`, and before Linux 6.2 often `full`.",
-                "Look for files and connections that are never closed, or raise the limit with `ulimit -n`.",
-                Set.of(ListenOverflows.class));
+                        ID,
+                        Scope.RUNNING_CONTAINER,
+                        "A process of the container has 90 % of the file descriptors that its limit allows. At the limit, it cannot open files or accept"
+                                + " connections. This needs the level `standard`, and before Linux 6.2 often `full`.",
+                        "Look for files and connections that are never closed, or raise the limit with `ulimit -n`.",
+                        Set.of(ListenOverflows.class))
+                .alerts(Trigger.after(Alert.PROBLEM, 4));
     }
 
     @Override

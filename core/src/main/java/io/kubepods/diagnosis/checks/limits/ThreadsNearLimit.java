@@ -1,8 +1,10 @@
 package io.kubepods.diagnosis.checks.limits;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.limits.Limits;
 
@@ -10,10 +12,11 @@ public final class ThreadsNearLimit implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "threads_near_limit",
-                Scope.POD_AND_CONTAINERS,
-                "The pod or a container has 90 % of the threads that its `pids.max` allows. At the limit, it cannot start threads or processes.",
-                "Look for a leak of threads. Zombies need an init process. The node's operator can raise the kubelet's `podPidsLimit`, or the runtime's limit for a container.");
+                        "threads_near_limit",
+                        Scope.POD_AND_CONTAINERS,
+                        "The pod or a container has 90 % of the threads that its `pids.max` allows. At the limit, it cannot start threads or processes.",
+                        "Look for a leak of threads. Zombies need an init process. The node's operator can raise the kubelet's `podPidsLimit`, or the runtime's limit for a container.")
+                .alerts(Trigger.after(Alert.PROBLEM, 4));
     }
 
     @Override

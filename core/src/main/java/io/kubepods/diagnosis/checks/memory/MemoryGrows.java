@@ -3,11 +3,14 @@ package io.kubepods.diagnosis.checks.memory;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.GrowthWords;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Step;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.growth.Urgency;
@@ -25,13 +28,14 @@ public final class MemoryGrows implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                ID,
-                Scope.RUNNING_CONTAINER,
-                "The container's memory that cannot be reclaimed [grows steadily](README.md#memory-that-grows), and at this rate reaches the limit of"
-                        + " the container, the pod or the node. It is a note while the limit is far away, while the growth may be a warm-up, and if an"
-                        + " option of the program should stop it first.",
-                "Look for a leak, or for a cache without a bound. A higher limit only delays the kill.",
-                Set.of(MemoryNearLimit.class, PodMemoryNearLimit.class));
+                        ID,
+                        Scope.RUNNING_CONTAINER,
+                        "The container's memory that cannot be reclaimed [grows steadily](README.md#memory-that-grows), and at this rate reaches the limit of"
+                                + " the container, the pod or the node. It is a note while the limit is far away, while the growth may be a warm-up, and if an"
+                                + " option of the program should stop it first.",
+                        "Look for a leak, or for a cache without a bound. A higher limit only delays the kill.",
+                        Set.of(MemoryNearLimit.class, PodMemoryNearLimit.class))
+                .alerts(Trigger.after(Alert.MEMORY_GROWS, 1));
     }
 
     /** True if it deserves an Event and an alert. After a kill by the same leak, the owner already knows. */
@@ -71,9 +75,15 @@ public final class MemoryGrows implements Check {
                         problem.severity(forecast.secondsLeft() < SOON_SECONDS ? Problem.WORST_WARNING : 40)
                                 .suspicion("It has a leak, or a cache that is too large for this limit.")
                                 .fix(fix(forecast))
+                                .course(course(forecast))
                                 .lacks(Problem.MEMORY)
                                 .chart(Problem.MEMORY);
                 });
+    }
+
+    /** A leak that has already caused a kill opens no new alert. */
+    private static Course course(Forecast forecast) {
+        return new Course(null, (double) forecast.secondsLeft(), !forecast.isAgain());
     }
 
     private static String outlook(Forecast forecast) {

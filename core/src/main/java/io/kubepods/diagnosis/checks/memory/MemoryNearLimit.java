@@ -5,11 +5,13 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 import static java.util.Objects.requireNonNullElse;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
@@ -24,15 +26,19 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryNearLimit implements Check {
     private static final double LOOKS_FULL = 0.8;
 
+    /** From 58 on, the working set is above 95 % of the limit. */
+    static final Trigger TRIGGER = Trigger.after(Alert.MEMORY_NEAR_LIMIT, 14).fromSeverity(58);
+
     @Override
     public Kind kind() {
         return new Kind(
-                "memory_near_limit",
-                Scope.RUNNING_CONTAINER,
-                "The container's memory is at 90 % of its limit, not counting the page cache and slab that the kernel can free. An OOM kill is close."
-                        + " It is a note if an option of the program, such as `-Xmx` or `GOMEMLIMIT`, should keep it below the limit. Another note"
-                        + " explains a high working set that is mostly cache.",
-                "Raise `limits.memory`, or let the program use less.");
+                        "memory_near_limit",
+                        Scope.RUNNING_CONTAINER,
+                        "The container's memory is at 90 % of its limit, not counting the page cache and slab that the kernel can free. An OOM kill is close."
+                                + " It is a note if an option of the program, such as `-Xmx` or `GOMEMLIMIT`, should keep it below the limit. Another note"
+                                + " explains a high working set that is mostly cache.",
+                        "Raise `limits.memory`, or let the program use less.")
+                .alerts(TRIGGER);
     }
 
     @Override

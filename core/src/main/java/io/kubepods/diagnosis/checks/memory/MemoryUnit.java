@@ -5,6 +5,7 @@ import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.Drift;
 import io.kubepods.diagnosis.checks.NotRunning;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
@@ -39,7 +40,8 @@ public final class MemoryUnit implements Check {
                                 OomKilled.class,
                                 StartFailed.class,
                                 NotRunning.class))
-                .with(Trait.OF_SPEC);
+                .with(Trait.OF_SPEC)
+                .alerts(Trigger.STAYS_DOWN);
     }
 
     @Override

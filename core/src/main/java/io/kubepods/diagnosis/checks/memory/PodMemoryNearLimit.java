@@ -15,10 +15,11 @@ public final class PodMemoryNearLimit implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "pod_memory_near_limit",
-                Scope.POD,
-                "Like `memory_near_limit`, for the limit that the pod's containers share.",
-                "Raise the pod's memory limit. That is `spec.resources.limits.memory`, or else the sum of the containers' `limits.memory`.");
+                        "pod_memory_near_limit",
+                        Scope.POD,
+                        "Like `memory_near_limit`, for the limit that the pod's containers share.",
+                        "Raise the pod's memory limit. That is `spec.resources.limits.memory`, or else the sum of the containers' `limits.memory`.")
+                .alerts(MemoryNearLimit.TRIGGER);
     }
 
     @Override

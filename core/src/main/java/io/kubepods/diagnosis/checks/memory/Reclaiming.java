@@ -3,12 +3,14 @@ package io.kubepods.diagnosis.checks.memory;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
@@ -40,7 +42,8 @@ public final class Reclaiming implements Check {
                                 + " with hardly any page cache left. If it only passes new files through its cache, that wait is a note.",
                         "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` has a value.",
                         Set.of(IoWait.class, DiskHog.class, CpuContention.class, CpuHog.class, ListenOverflows.class))
-                .with(Trait.SLOWS_PROGRAM);
+                .with(Trait.SLOWS_PROGRAM)
+                .alerts(Trigger.after(Alert.RECLAIMING, 4));
     }
 
     @Override

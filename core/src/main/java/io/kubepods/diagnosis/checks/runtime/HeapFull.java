@@ -5,11 +5,13 @@ import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.PodThrottled;
 import io.kubepods.diagnosis.checks.cpu.Throttled;
@@ -41,7 +43,8 @@ public final class HeapFull implements Check {
                                 + " The first minute does not count, and neither does a container that is nearly idle.",
                         "Give the heap more room, or look for a leak. More CPU does not help.",
                         Set.of(Throttled.class, ThrottledInBursts.class, PodThrottled.class, ListenOverflows.class))
-                .with(Trait.SLOWS_PROGRAM);
+                .with(Trait.SLOWS_PROGRAM)
+                .alerts(Trigger.after(Alert.PROBLEM, 4));
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.kubepods.diagnosis.checks.storage;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.PodDisk;
@@ -25,12 +27,13 @@ public final class StorageNearLimit implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "storage_near_limit",
-                Scope.POD,
-                "The pod uses 90 % of a limit at which the kubelet evicts it, or its use [grows steadily](README.md#memory-that-grows) and soon reaches one at this rate. These are"
-                        + " `limits.ephemeral-storage` of a container, their sum for the pod, and the `sizeLimit` of an emptyDir. This check"
-                        + " needs `--kubelet.stats`.",
-                "Let it write less or delete old files, or raise the limit.");
+                        "storage_near_limit",
+                        Scope.POD,
+                        "The pod uses 90 % of a limit at which the kubelet evicts it, or its use [grows steadily](README.md#memory-that-grows) and soon reaches one at this rate. These are"
+                                + " `limits.ephemeral-storage` of a container, their sum for the pod, and the `sizeLimit` of an emptyDir. This check"
+                                + " needs `--kubelet.stats`.",
+                        "Let it write less or delete old files, or raise the limit.")
+                .alerts(Trigger.after(Alert.PROBLEM, 1));
     }
 
     /**

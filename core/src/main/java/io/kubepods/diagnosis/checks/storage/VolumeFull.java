@@ -3,12 +3,14 @@ package io.kubepods.diagnosis.checks.storage;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.limits.SharedMemory;
 import io.kubepods.measure.storage.PodDisk;
 import io.kubepods.measure.storage.Use;
@@ -37,7 +39,8 @@ public final class VolumeFull implements Check {
                                 + " steadily and soon fills it at this rate. Then writes fail. This check needs `--kubelet.stats`. Without it, the agent can only"
                                 + " suspect that a pod's only memory volume is full.",
                         "Delete files, or enlarge the claim or the `sizeLimit`.")
-                .with(Trait.MAY_BE_UNPROVEN);
+                .with(Trait.MAY_BE_UNPROVEN)
+                .alerts(Trigger.after(Alert.PROBLEM, 4));
     }
 
     @Override

@@ -1,0 +1,160 @@
+package io.kubepods.lab.alerts;
+
+import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.AlertNode.TestPod;
+import io.kubepods.agent.support.Rules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The real agent in simulated time, and promtool with the rules of each kind of store. Minutes count from the start of the trouble. */
+class PrometheusPortableLiveTest {
+    private static final int MINUTE = 60;
+    private static final int CALM = 6 * MINUTE;
+
+    @TempDir
+    private Path directory;
+
+    private SimulatedRuler ruler;
+
+    private interface Trouble {
+        void happen(AlertNode node, TestPod pod) throws IOException;
+    }
+
+    private void play(Store store, Trouble trouble) throws IOException {
+        play(store, Rules.PORTABLE, "verdicts", trouble);
+    }
+
+    private void play(Store store, Path rules, String profile, Trouble trouble) throws IOException {
+        try (AlertNode node = new AlertNode(directory.resolve("node"), profile, store.scrapeSeconds)) {
+            TestPod pod = node.run("shop", "api-0");
+            node.pass(CALM);
+            trouble.happen(node, pod);
+            node.pass(50 * MINUTE);
+            ruler = new SimulatedRuler(store, rules);
+            node.scrapes.forEach(each -> ruler.add(each, node.start));
+        }
+    }
+
+    /** The alert fires once and without a gap. It begins within two minutes from the first time, and ends within three before the second. */
+    private void expectOnce(String alert, int from, int to) {
+        String name = "alertname=~'(Kubepods)?" + alert + "'";
+        String first = SimulatedRuler.firing("min", name);
+        String last = SimulatedRuler.firing("max", name);
+        ruler.expect("count(%s >= %d <= %d)".formatted(first, CALM + from * MINUTE, CALM + (from + 2) * MINUTE), "{}");
+        ruler.expect("count(%s >= %d <= %d)".formatted(last, CALM + (to - 3) * MINUTE, CALM + to * MINUTE), "{}");
+        ruler.expect("count(%s - %s < 30 * %s)".formatted(last, first, SimulatedRuler.firing("count", name)), "{}");
+    }
+
+    private void expectOnly(String alerts) throws IOException, InterruptedException {
+        ruler.expect("last_over_time(ALERTS{alertstate='firing', alertname!~'Kubepods(" + alerts + ")'}[1d])");
+        ruler.check(directory);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anOomKillAlertsForAQuarterOfAnHourDespiteARestart(Store store) throws Exception {
+        play(store, (node, pod) -> {
+            node.repeat(1, 3 * MINUTE, pod::oomKill);
+            node.agent.stop();
+            node.pass(2 * MINUTE);
+            node.startAgent();
+        });
+
+        expectOnce("Oom", 0, 15);
+        expectOnly("Oom");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void sevenMinutesOfThrottlingDoNotAlert(Store store) throws Exception {
+        play(store, (node, pod) -> node.repeat(7 * MINUTE, 1, () -> pod.throttle(10)));
+
+        expectOnly("");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void killsEvery18MinutesAreCriticalFromTheThirdUntilTheyEnd(Store store) throws Exception {
+        play(store, (node, pod) -> node.repeat(6, 18 * MINUTE, pod::oomKill));
+
+        expectOnce("OomLoop", 36, 131);
+        expectOnly("Oom|OomLoop");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLongDelayEveryNineMinutesAlertsFromTheFifthTime(Store store) throws Exception {
+        play(store, (node, pod) -> node.repeat(7, 9 * MINUTE, () -> pod.throttle(14)));
+
+        expectOnce("ThrottledTooLong", 36, 81);
+        expectOnly("ThrottledTooLong");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLoopAndRecurringBurstsAlertWithinTwelveMinutes(Store store) throws Exception {
+        play(store, (node, pod) -> {
+            TestPod other = node.run("shop", "search-0");
+            node.repeat(20, MINUTE, () -> {
+                pod.throttle(10);
+                if (node.second() % (4 * MINUTE) == 2 * MINUTE) {
+                    other.oomKill();
+                }
+            });
+        });
+
+        expectOnce("OomLoop", 8, 31);
+        expectOnce("ThrottledTooLong", 9, 33);
+        expectOnly("Oom|OomLoop|ThrottledTooLong");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noAlertBeginsAfterALoopingPodIsDeleted(Store store) throws Exception {
+        play(store, (node, pod) -> {
+            node.repeat(22, MINUTE, pod::oomKill);
+            pod.delete();
+        });
+
+        expectOnce("Oom", 0, 29);
+        expectOnce("OomLoop", 2, 29);
+        expectOnly("Oom|OomLoop");
+    }
+
+    @Test
+    void thePlainRulesOfTheManualFire() throws Exception {
+        String rules = Files.readAllLines(Rules.FILE.resolveSibling("README.md")).stream()
+                .filter(line -> line.startsWith("- {alert: "))
+                .collect(Collectors.joining("\n  ", "groups:\n- name: own\n  rules:\n  ", "\n"));
+        Path file = Files.writeString(directory.resolve("own.yaml"), rules);
+        play(Store.PROMETHEUS, file, "essential", (node, pod) -> {
+            node.repeat(20 * MINUTE, 1, () -> pod.throttle(10));
+            pod.oomKill();
+        });
+
+        expectOnce("CpuThrottled", 15, 22);
+        expectOnce("OomKill", 20, 36);
+        ruler.check(directory);
+    }
+
+    @Test
+    void theClassicAlertsFireIfTheRulerAddsALabel() throws Exception {
+        play(Store.ADDS_LABEL, Rules.FILE, "alerts", (node, pod) -> {
+            pod.use(250);
+            node.repeat(20 * MINUTE, 1, () -> pod.throttle(10));
+        });
+
+        ruler.expect(
+                "count by (alertname, ruler) ("
+                        + SimulatedRuler.firing("min", "alertname=~'Kubepods(Throttled|MemoryNearLimit)'") + ")",
+                "{alertname='KubepodsThrottled', ruler='a'}",
+                "{alertname='KubepodsMemoryNearLimit', ruler='a'}");
+        ruler.check(directory);
+    }
+}

@@ -1,0 +1,142 @@
+package io.kubepods.lab.replay;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.Profile;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.Rules;
+import io.kubepods.lab.alerts.RunningAlertmanager;
+import io.kubepods.lab.alerts.SimulatedRuler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/** Compares the portable alerts with the classic ones on each wave of the exam. A trouble has a namespace of its own. */
+class PrometheusExamAlertsLiveTest {
+    private static final String PORTABLE = "min by (namespace) (" + SimulatedRuler.firing("min", "alert!=''") + ")";
+
+    /** The exam deletes this pod before its second kill is scraped. Only a classic alert begins for a deleted pod. */
+    private static final String DELETED = "throttled-until-probe-fails";
+
+    private static final String CLASSIC = "min by (namespace) ("
+            + SimulatedRuler.firing("min", "alert='', severity!='info', namespace!='" + DELETED + "'") + ")";
+
+    /** Twins and healthy programs that have real trouble in their recordings. */
+    private static final Set<String> HARMED = Set.of(
+            "oom-again-after-raise-twin", // is OOM-killed once, before its limit is raised
+            "redis-bound-in-config-file", // has over 40 pauses of 150 to 240 ms under its CPU limit
+            "resized-after-throttling", // waits a quarter of the time for the CPUs of the exam's node
+            "leak-of-an-hour",
+            "files-grow-for-an-hour");
+
+    /** The messages about one trouble. A loop begins with one kill, and its escalation is a message too. */
+    private static final String MESSAGES = "(\\w+(\\+\\w+)*|oom, oom\\+oom_loop), resolved";
+
+    /** The range of the rules, in scrapes. */
+    private static final int RANGE = 10;
+
+    @TempDir
+    private Path directory;
+
+    static List<Recording> waves() throws IOException {
+        return Recording.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("waves")
+    void eachTroubleAlertsOnceAndNoLater(Recording wave) throws Exception {
+        SimulatedRuler ruler = new SimulatedRuler(Rules.FILE, Rules.PORTABLE);
+        List<List<Sample>> scrapes = new ArrayList<>();
+        MetricSettings settings = new MetricSettings(Map.of(), Profile.of("alerts", List.of()), Set.of());
+        Replay.watch(wave, directory, (plain, now) -> {
+            List<Sample> samples = ruler.scrapeIfDue(new NodeMetrics(plain.agent.sampler(), settings), now);
+            if (!samples.isEmpty()) {
+                scrapes.add(Exposition.of(samples, "kubepods_alert"));
+            }
+        });
+
+        deliver(scrapes).forEach((namespace, messages) -> {
+            boolean isHealthy = wave.isHealthyWave() || namespace.endsWith("-twin");
+            assertTrue(!isHealthy || HARMED.contains(namespace), namespace + " has got " + messages);
+            assertTrue(String.join(", ", messages).matches(MESSAGES), namespace + " has got " + messages);
+        });
+        ruler.expect("%1$s unless %2$s <= %1$s".formatted(CLASSIC, PORTABLE));
+        ruler.check(directory);
+    }
+
+    /**
+     * Returns the messages of each namespace, as the names of their firing alerts. Alertmanager gets each change by itself, and does not wait for
+     * more, so it sends at least as many messages as with its usual times.
+     */
+    private Map<String, List<String>> deliver(List<List<Sample>> scrapes) throws IOException, InterruptedException {
+        Map<String, List<String>> messages = new TreeMap<>();
+        List<JsonNode> rules = Rules.all(Rules.PORTABLE);
+        try (RunningAlertmanager alertmanager =
+                new RunningAlertmanager(directory, RunningAlertmanager.STACK, "200ms", "200ms", "12h")) {
+            Set<Map<String, String>> before = Set.of();
+            for (int end = 1; end <= scrapes.size() + RANGE; end++) {
+                Set<Map<String, String>> firing =
+                        scrapes.subList(Math.max(0, end - RANGE), Math.min(end, scrapes.size())).stream()
+                                .flatMap(List::stream)
+                                .map(sample -> alert(sample, rules))
+                                .collect(Collectors.toSet());
+                Set<Map<String, String>> begun = without(firing, before);
+                Set<Map<String, String>> resolved = without(before, firing);
+                alertmanager.post(begun, resolved);
+                long groups = Stream.concat(begun.stream(), resolved.stream())
+                        .map(each -> each.getOrDefault("namespace", ""))
+                        .distinct()
+                        .count();
+                for (int i = 0; i < groups; i++) {
+                    JsonNode message = alertmanager.messages.take();
+                    messages.computeIfAbsent(
+                                    message.at("/groupLabels/namespace").asString(""), key -> new ArrayList<>())
+                            .add(names(message));
+                }
+                before = firing;
+            }
+        }
+        return messages;
+    }
+
+    private static Set<Map<String, String>> without(Set<Map<String, String>> all, Set<Map<String, String>> others) {
+        return all.stream().filter(each -> !others.contains(each)).collect(Collectors.toSet());
+    }
+
+    private static Map<String, String> alert(Sample sample, List<JsonNode> rules) {
+        JsonNode rule = rules.stream()
+                .filter(each -> each.path("expr").asString().contains("\"" + sample.label("alert") + "\""))
+                .findFirst()
+                .orElseThrow();
+        Map<String, String> labels = new HashMap<>(sample.labels());
+        labels.put("alertname", rule.path("alert").asString());
+        labels.put("severity", rule.at("/labels/severity").asString());
+        return labels;
+    }
+
+    private static String names(JsonNode message) {
+        if (message.path("status").asString().equals("resolved")) {
+            return "resolved";
+        }
+        return message.path("alerts")
+                .valueStream()
+                .filter(each -> each.path("status").asString().equals("firing"))
+                .map(each -> each.at("/labels/alert").asString())
+                .sorted()
+                .collect(Collectors.joining("+"));
+    }
+}

@@ -1,0 +1,57 @@
+package io.kubepods.agent.metrics;
+
+import io.kubepods.agent.metrics.exposition.Families;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.alert.AlertLabels;
+import io.kubepods.alert.OpenAlert;
+import io.kubepods.diagnosis.Alert;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The open alerts.
+ *
+ * <pre>
+ * kubepods_alert{alert="oom_loop",cause="container_limit",container="api",limit="256Mi",namespace="shop",pod="api-0",problem="oom_killed",recommended="368Mi",setting="limits.memory",workload="api",workload_kind="StatefulSet"} 4.0
+ * kubepods_alert{alert="node_near_eviction"} 1.0
+ * </pre>
+ */
+final class AlertFamilies {
+    private AlertFamilies() {}
+
+    /** @param podLabels keys of pods' labels, by the name of the metric's label */
+    static List<Family<OpenAlert>> of(Map<String, String> podLabels) {
+        Families<OpenAlert> all = new Families<>();
+        all.add("kubepods_alert", OpenAlert::value)
+                .help(
+                        "Has a series while a problem deserves a message. Its labels stay the same for that time. The value is the number of"
+                                + " terminations, the seconds of a delay by a CPU limit (0 if the container does not catch up), or the seconds until growing memory reaches a limit; otherwise 1.")
+                .text("alert", each -> each.labels().alert())
+                .text("problem", each -> each.labels().problem())
+                .text("cause", each -> isEviction(each) ? "" : each.labels().cause())
+                .text("resource", each -> isEviction(each) ? each.labels().cause() : "")
+                .text("limit", each -> each.labels().limit())
+                .text("setting", each -> each.labels().setting())
+                .text("recommended", each -> each.labels().recommended())
+                .text("leak", each -> each.labels().isLeak() ? "true" : "")
+                .text("workload_kind", each -> each.labels().workload().kind())
+                .text("workload", each -> each.labels().workload().name());
+        podLabels.forEach(
+                (name, key) -> all.text(name, each -> each.labels().podLabels().getOrDefault(key, "")));
+        return all.toList();
+    }
+
+    private static boolean isEviction(OpenAlert alert) {
+        return alert.labels().alert().equals(Alert.EVICTED.label());
+    }
+
+    static Labels labels(OpenAlert alert) {
+        AlertLabels labels = alert.labels();
+        if (labels.pod().isEmpty()) {
+            return Labels.EMPTY;
+        }
+        Labels pod = Labels.of("namespace", labels.namespace(), "pod", labels.pod());
+        return labels.container().isEmpty() ? pod : pod.add("container", labels.container());
+    }
+}

@@ -1,0 +1,47 @@
+package io.kubepods.diagnosis;
+
+import io.kubepods.measure.throttling.Delay;
+import java.time.Duration;
+import java.util.Locale;
+
+/** A reason to send a message to a person. The names are values of the label {@code alert}, and are stored in the state file. */
+public enum Alert {
+    OOM,
+    OOM_LOOP,
+    NODE_OOM_VICTIM,
+    EVICTED,
+    POD_DOWN,
+    RESTARTS_WHILE_THROTTLED,
+    THROTTLED,
+    CPU_CONTENTION,
+    RECLAIMING,
+    MEMORY_GROWS,
+    MEMORY_NEAR_LIMIT,
+    /** For the problems of a pod that have no alert of their own. */
+    PROBLEM,
+    NODE_OOM,
+    NODE_NEAR_EVICTION,
+    OOM_IN_UNKNOWN_POD,
+    AGENT_IMPAIRED;
+
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** True if this alert says more than the other one, which then does not open for the same pod. */
+    public boolean explains(Alert other) {
+        return switch (this) {
+            case OOM_LOOP -> other == OOM || other == POD_DOWN || OOM.explains(other);
+            case OOM -> other == MEMORY_GROWS || other == MEMORY_NEAR_LIMIT;
+            case MEMORY_GROWS, RECLAIMING -> other == MEMORY_NEAR_LIMIT;
+            case POD_DOWN -> other == RESTARTS_WHILE_THROTTLED || other == THROTTLED;
+            case RESTARTS_WHILE_THROTTLED -> other == THROTTLED;
+            default -> false;
+        };
+    }
+
+    /** The time that a new agent may need to find the problem again, because the measurements are not saved. */
+    public Duration rediscovery() {
+        return Duration.ofMinutes(this == THROTTLED ? Delay.RARE_MINUTES : Delay.MINUTES);
+    }
+}

@@ -1,0 +1,15 @@
+package io.kubepods.diagnosis;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a check knows about a problem over time. Only alerts use it, so reports do not have it.
+ *
+ * @param lasted the time that counts towards its {@link Trigger}; null if the check has no history of its own
+ * @param seconds the delay, or the time until a limit is reached; null for other problems
+ * @param isNews false if it keeps its alert open, but opens none
+ */
+public record Course(@Nullable Duration lasted, @Nullable Double seconds, boolean isNews) {
+    public static final Course UNKNOWN = new Course(null, null, true);
+}

@@ -1,0 +1,89 @@
+# The words of the portable alerts, and the two that the agent does not decide. PrometheusPortableLiveTest runs them on the real agent's series.
+rule_files: [portable.rules.yaml]
+evaluation_interval: 1m
+tests:
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="oom_loop", problem="oom_killed", cause="container_limit", limit="256Mi", setting="limits.memory", recommended="368Mi", leak="true", namespace="shop", pod="p", container="c"}', values: '4 stale'}
+  alert_rule_test:
+  - alertname: KubepodsOomLoop
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "oom_loop", problem: "oom_killed", cause: "container_limit", limit: "256Mi", setting: "limits.memory", recommended: "368Mi", leak: "true", namespace: "shop", pod: "p", container: "c", severity: critical}
+      exp_annotations:
+        summary: Container c of shop/p keeps running out of memory.
+        description: "It was killed 4 times at a memory limit of 256Mi (container_limit). The agent recommends limits.memory: 368Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+  - {alertname: KubepodsOomLoop, eval_time: 6m}
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="unknown", namespace="shop", pod="p"}', values: '1 stale'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "oom", problem: "oom_killed", cause: "unknown", namespace: "shop", pod: "p", severity: warning}
+      exp_annotations:
+        summary: Pod shop/p ran out of memory.
+        description: "The kernel killed a process at a memory limit (unknown). Run: kubectl kubepods explain p -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+  - {alertname: KubepodsOom, eval_time: 6m}
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="throttled", problem="throttled_in_bursts", limit="200m", setting="limits.cpu", recommended="1", namespace="shop", pod="p", container="c"}', values: '1.2 stale'}
+  alert_rule_test:
+  - alertname: KubepodsThrottledTooLong
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "throttled", problem: "throttled_in_bursts", limit: "200m", setting: "limits.cpu", recommended: "1", namespace: "shop", pod: "p", container: "c", severity: warning}
+      exp_annotations:
+        summary: A CPU limit keeps delaying the work of shop/p.
+        description: "Container c waits for a CPU limit of 200m, up to about 1.2s at a time. The agent recommends limits.cpu: 1. Raise the limit, or accept the delay if no client waits. Run: kubectl kubepods explain p -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled_in_bursts
+  - {alertname: KubepodsThrottledTooLong, eval_time: 6m}
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="memory_grows", problem="memory_grows", namespace="shop", pod="p", container="c"}', values: '5400 stale'}
+  alert_rule_test:
+  - alertname: KubepodsMemoryGrows
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "memory_grows", problem: "memory_grows", namespace: "shop", pod: "p", container: "c", severity: warning}
+      exp_annotations:
+        summary: The memory of container c of shop/p grows steadily.
+        description: "At this rate, it reaches a limit in 1h 30m 0s. Look for a leak. A higher limit only delays the kill. Run: kubectl kubepods explain p -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
+  - {alertname: KubepodsMemoryGrows, eval_time: 6m}
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="node_oom", cause="node", instance="n1"}', values: '1 stale'}
+  alert_rule_test:
+  - alertname: KubepodsNodeOom
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "node_oom", cause: "node", instance: "n1", severity: critical}
+      exp_annotations:
+        summary: Node n1 killed processes of pods that were within their limits.
+        description: "All pods together, or the node itself, had no memory left (node). Run: kubectl kubepods incidents -A --node n1"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
+  - {alertname: KubepodsNodeOom, eval_time: 6m}
+- name: an agent that is down, one without an address, and a node without one
+  interval: 1m
+  input_series:
+  - {series: 'up{job="kubepods-exporter", instance="down"}', values: '0x20'}
+  - {series: 'up{job="kubepods-exporter", instance="restarted"}', values: '1x5 0x3 1x10'}
+  - {series: 'up{job="kubepods-exporter", instance="removed"}', values: '1x5 0'}
+  - {series: 'kube_pod_info{namespace="a", node="stuck", created_by_kind="DaemonSet", created_by_name="kubepods-exporter"}', values: '1x20'}
+  - {series: 'kube_pod_info{namespace="a", node="fine", created_by_kind="DaemonSet", created_by_name="kubepods-exporter", pod_ip="10.0.0.1"}', values: '1x20'}
+  - {series: 'kube_pod_info{namespace="a", node="other", created_by_kind="DaemonSet", created_by_name="fluent-bit"}', values: '1x20'}
+  - {series: 'kube_daemonset_status_desired_number_scheduled{namespace="b", daemonset="kubepods-exporter"}', values: '3x20'}
+  - {series: 'kube_daemonset_status_current_number_scheduled{namespace="b", daemonset="kubepods-exporter"}', values: '0x20'}
+  - {series: 'kube_daemonset_status_desired_number_scheduled{namespace="a", daemonset="kubepods-exporter"}', values: '2x20'}
+  - {series: 'kube_daemonset_status_current_number_scheduled{namespace="a", daemonset="kubepods-exporter"}', values: '2x20'}
+  promql_expr_test:
+  - expr: count by (alertname, instance, namespace, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))
+    eval_time: 20m
+    exp_samples:
+    - {labels: '{alertname="KubepodsAgentDown", instance="down"}', value: 1}
+    - {labels: '{alertname="KubepodsAgentMissing", namespace="a", node="stuck"}', value: 1}
+    - {labels: '{alertname="KubepodsAgentMissing", namespace="b"}', value: 1}
