@@ -72,9 +72,8 @@ heap: ""
 # The kubelet evicts critical pods last.
 priorityClassName: system-node-critical
 resourceQuota:
-  # Create a quota for critical pods. Some clusters refuse them outside kube-system without one (GKE: "insufficient quota to match these
-  # scopes").
-  create: false
+  # Create a quota for critical pods. GKE refuses them outside kube-system without one. It does no harm elsewhere.
+  create: true
   # Number of critical pods in the namespace, at least one for each node.
   pods: 10000
 # Tolerates every taint, because metrics are needed most on nodes that are drained, full or not ready.
@@ -231,20 +230,25 @@ prometheusRule:
   namespace: ""
   # Labels that your Prometheus selects. kube-prometheus-stack needs {release: NAME}, with the name of its release. additionalLabels means the same.
   labels: {}
-  # Alerts to leave out, for example [KubepodsDrift] or {KubepodsDrift: true}.
+  # Alerts to leave out, for example [KubepodsCpuContention] or {KubepodsCpuContention: true}.
   disabled: null
   # Other thresholds of the classic alerts, for example {KubepodsThrottled: 0.5}. deploy/rules/README.md says what each one means.
   thresholds: {}
-  # Fixed severities, for example {KubepodsThrottled: info, KubepodsOom: critical}.
+  # Fixed severities, for example {KubepodsThrottledTooLong: info, KubepodsOom: critical}.
   severities: {}
-  # Labels to add to every alert, for example {environment: production}.
+  # Labels to add to every alert, for example {environment: production}. A label severity replaces that of all alerts, except for those in severities.
   additionalRuleLabels: {}
   # Alert only on pods of these namespaces, for example [shop, team-*]. [] means all. Alerts about nodes and agents stay.
   namespaces: []
   # Never alert on pods of these namespaces.
   excludedNamespaces: []
-  # Address of your own runbooks. The alert's name in lower case is added to it.
+  # Address of your own runbooks, for example https://wiki.example.com/alerts/ with the last slash. The alert's name in lower case is added to it.
   runbookUrl: ""
+
+openshift:
+  # Let the platform's Prometheus scrape the agents. That for user workloads replaces the namespace of every series. This creates a Role. The
+  # namespace also needs the label openshift.io/cluster-monitoring=true, which namespace.create adds.
+  clusterMonitoring: false
 
 # Dashboards for Grafana's sidecar.
 dashboards:

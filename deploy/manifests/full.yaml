@@ -10,6 +10,28 @@ metadata:
     pod-security.kubernetes.io/enforce: privileged
     pod-security.kubernetes.io/warn: privileged
 ---
+# Source: kubepods-exporter/templates/resourcequota.yaml
+# GKE admits a critical pod outside kube-system only if a quota covers its priority class.
+apiVersion: v1
+kind: ResourceQuota
+metadata:
+  name: kubepods-exporter
+  namespace: kubepods-exporter
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+spec:
+  hard:
+    pods: "10000"
+  scopeSelector:
+    matchExpressions:
+      - scopeName: PriorityClass
+        operator: In
+        values: [system-node-critical]
+---
 # Source: kubepods-exporter/templates/rbac.yaml
 apiVersion: v1
 kind: ServiceAccount

@@ -9,16 +9,17 @@ route:
 
 # Leaves out a symptom while its pod has the alert that says more.
 inhibit_rules:
-- source_matchers: ['alertname =~ "KubepodsOomLoop|KubepodsPodDown"']
-  target_matchers: ['alertname =~ "KubepodsOom|KubepodsRestartsWhileThrottled"']
+- source_matchers: [alertname = KubepodsOomLoop]
+  target_matchers: [alertname = KubepodsOom]
   equal: [cluster, namespace, pod, container]
+# The rest is for the classic alerts, which have no label alert. The agent does this itself for the portable ones.
 - source_matchers: [alertname = KubepodsProblem, 'problem =~ ".*_failed|.*killed|error|exited|not_running"']
   target_matchers: ['alertname =~ "KubepodsOom|KubepodsNodeOomVictim|KubepodsRestartsWhileThrottled"']
   equal: [cluster, namespace, pod]
-- source_matchers: ['alertname =~ "KubepodsOom|KubepodsMemoryGrows|KubepodsReclaiming"']
+- source_matchers: ['alertname =~ "KubepodsOom|KubepodsMemoryGrows|KubepodsReclaiming"', 'alert = ""']
   target_matchers: ['alertname =~ "Kubepods(Pod)?MemoryNearLimit"']
   equal: [cluster, namespace, pod]
-- source_matchers: [alertname = KubepodsRestartsWhileThrottled]
+- source_matchers: [alertname = KubepodsRestartsWhileThrottled, 'alert = ""']
   target_matchers: ['alertname =~ "Kubepods(Pod)?Throttled.*"']
   equal: [cluster, namespace, pod]
 - source_matchers: [alertname = KubepodsThrottledTooLong]

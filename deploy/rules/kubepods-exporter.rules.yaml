@@ -400,7 +400,7 @@ groups:
   - record: namespace_pod:kubepods_alert:owned
     expr: |
       (
-        namespace_pod:kubepods_alert:condition
+        namespace_pod:kubepods_alert:condition{exported_namespace=""}
         unless on (cluster, instance, namespace, pod, problem) last_over_time(kubepods_pod_accepted[20m])
       )
       * on (cluster, instance, namespace, pod) group_left (workload_kind, workload, label_team)
@@ -513,7 +513,8 @@ groups:
         {{- end }}
         {{- if $leak | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
         {{ $step }}
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+        Run: kubectl kubepods {{ if match "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$" $labels.pod }}incidents -A --node {{ or $labels.node $labels.instance }}
+        {{- else }}explain {{ $labels.pod }} -n {{ $labels.namespace }}{{ end }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
 
   # Waits, because an OOM may get its pod a minute later.
@@ -529,7 +530,7 @@ groups:
     annotations:
       summary: An unknown pod on {{ or $labels.node $labels.instance }} ran out of memory.
       description: >-
-        The pod was deleted before the agent could read it, and the kernel log does not name it.
+        The pod ended before the agent could read it, and the kernel log does not name it.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
 
@@ -568,7 +569,8 @@ groups:
         {{- $request := printf `ceil(max(last_over_time(kubepods_pod_memory_request_bytes{%s}[20m])) / 2^20) > 0` $pod }}
         {{- range $request | query }} The pod requested {{ value . }}Mi.{{ end }}
         Raise requests.memory to what the pods use. A higher limit does not help.
-        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
+        Run: kubectl kubepods {{ if match "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$" $labels.pod }}incidents -A --node {{ or $labels.node $labels.instance }}
+        {{- else }}explain {{ $labels.pod }} -n {{ $labels.namespace }}{{ end }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#node_oom_killed
 
 # Hosted services allow 20 rules in a group. These alerts wait anyway, so they need not follow the recorded series in the same evaluation.
@@ -860,3 +862,11 @@ groups:
       summary: The agent of {{ or $labels.node $labels.instance }} rejects its web config file.
       description: The previous users and certificates stay in use, and the certificates may expire. The agent's log says what is wrong.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentconfigrejected
+
+  - alert: KubepodsLabelsOverridden
+    expr: group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=""})
+    labels: {severity: warning}
+    annotations:
+      summary: The alerts about pods are off, because the scrape of the job {{ $labels.job }} replaces their namespace.
+      description: Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden

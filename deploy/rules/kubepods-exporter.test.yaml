@@ -417,7 +417,7 @@ tests:
     exp_alerts:
     - exp_labels: {instance: n1, severity: warning}
       exp_annotations:
-        description: "The pod was deleted before the agent could read it, and the kernel log does not name it. Run: kubectl kubepods incidents -A --node n1"
+        description: "The pod ended before the agent could read it, and the kernel log does not name it. Run: kubectl kubepods incidents -A --node n1"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod"
         summary: "An unknown pod on n1 ran out of memory."
   - {alertname: KubepodsOomInUnknownPod, eval_time: 35m, exp_alerts: []}
@@ -1464,3 +1464,32 @@ tests:
           It is throttled for too long at a time. Container api is delayed by up to about 1.2s. The agent recommends a CPU limit of 2 for api.
           Raise the limit, or accept the delay if no client waits. Run: kubectl kubepods explain search-0 -n shop
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+- name: "KubepodsLabelsOverridden: the scrape has moved the namespace, so no alert names the agent's"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_info{job="j", namespace="agent", exported_namespace="shop", pod="p"}', values: '_x5 1x10'}
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{job="j", namespace="agent", exported_namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_x5 300x10'}
+  alert_rule_test:
+  - {alertname: KubepodsLabelsOverridden, eval_time: 2m, exp_alerts: []}
+  - {alertname: KubepodsOom, eval_time: 10m, exp_alerts: []}
+  - alertname: KubepodsLabelsOverridden
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {job: j, namespace: agent, severity: warning}
+      exp_annotations:
+        summary: The alerts about pods are off, because the scrape of the job j replaces their namespace.
+        description: Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
+- name: "KubepodsOom: a pod that has only a uid gets a command for its node"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_container_oom_last_timestamp_seconds{instance="n1", pod="0a1b2c3d-4e5f-4071-8293-000000000001", container="c", cause="unknown"}', values: '60x5'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {instance: n1, pod: 0a1b2c3d-4e5f-4071-8293-000000000001, cause: unknown, severity: warning}
+      exp_annotations:
+        summary: Pod /0a1b2c3d-4e5f-4071-8293-000000000001 ran out of memory (unknown).
+        description: "OOMs in the last 15 minutes: at least 1. The agent could not tell which limit was hit. Compare the pod's memory with its limits. Run: kubectl kubepods incidents -A --node n1"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed

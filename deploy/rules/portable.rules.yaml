@@ -1,34 +1,36 @@
 # Alerts for any store that speaks PromQL. README.md describes each. The agent decides when a problem deserves a message, and exports kubepods_alert
-# for that long. The range bridges a restart of the agent, and samples that arrive late. Scrape with honor_labels.
+# for that long. The range bridges a restart of the agent, and samples that arrive late. Without honor_labels, a pod's
+# namespace is in exported_namespace, and the last alert says so.
 groups:
 - name: kubepods-exporter.portable
   rules:
   - alert: KubepodsOom
-    expr: last_over_time(kubepods_alert{alert="oom"}[5m])
+    expr: last_over_time(kubepods_alert{alert="oom", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
-      summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} ran out of memory.'
+      summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }}{{ if eq $labels.problem "killed" }} probably{{ end }} ran out of memory.'
       description: >-
-        The kernel killed a process at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
-        {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
+        {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
+        {{- else }}The kernel killed a process at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
         {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only delays the next kill.{{ end }}
+        {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsOomLoop
-    expr: last_over_time(kubepods_alert{alert="oom_loop"}[5m])
+    expr: last_over_time(kubepods_alert{alert="oom_loop", exported_namespace=""}[5m])
     labels: {severity: critical}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps running out of memory.'
       description: >-
         It was killed {{ $value }} times at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
-        {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only delays the next kill.{{ end }}
+        {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsNodeOomVictim
-    expr: last_over_time(kubepods_alert{alert="node_oom_victim"}[5m])
+    expr: last_over_time(kubepods_alert{alert="node_oom_victim", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} was OOM-killed because its node was short of memory.'
@@ -38,25 +40,29 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsPodEvicted
-    expr: last_over_time(kubepods_alert{alert="evicted"}[5m])
+    expr: last_over_time(kubepods_alert{alert="evicted", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
       summary: The kubelet of {{ or $labels.node $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }}.
       description: >-
-        It exceeded a limit, or the node was short of a resource{{ with $labels.resource }} ({{ . }}){{ end }}.
+        {{ if eq $labels.resource "ephemeral-storage" }}It exceeded a storage limit, or the node was short of disk space.
+        {{- else if eq $labels.resource "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsPodDown
-    expr: last_over_time(kubepods_alert{alert="pod_down"}[5m])
+    expr: last_over_time(kubepods_alert{alert="pod_down", exported_namespace=""}[5m])
     labels: {severity: critical}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is down, or keeps failing.'
-      description: 'The problem is {{ $labels.problem }}. Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}'
+      description: >-
+        The problem is {{ $labels.problem }}.
+        {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
+        Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsRestartsWhileThrottled
-    expr: last_over_time(kubepods_alert{alert="restarts_while_throttled"}[5m])
+    expr: last_over_time(kubepods_alert{alert="restarts_while_throttled", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps restarting while it is throttled.'
@@ -67,20 +73,20 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsThrottledTooLong
-    expr: last_over_time(kubepods_alert{alert="throttled"}[5m])
+    expr: last_over_time(kubepods_alert{alert="throttled", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
       summary: A CPU limit keeps delaying the work of {{ $labels.namespace }}/{{ $labels.pod }}.
       description: >-
         Container {{ $labels.container }} waits for a CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}
-        {{- if gt $value 0.0 }}, up to about {{ $value | humanizeDuration }} at a time{{ else }} and does not catch up{{ end }}.
+        {{- if gt $value 0.0 }}, up to about {{ $value | humanizeDuration }} at a time{{ else }} all the time{{ end }}.
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Raise the limit, or accept the delay if no client waits.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsCpuContention
-    expr: last_over_time(kubepods_alert{alert="cpu_contention"}[5m])
+    expr: last_over_time(kubepods_alert{alert="cpu_contention", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps waiting for the CPUs of {{ or $labels.node $labels.instance }}.'
@@ -91,7 +97,7 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsReclaiming
-    expr: last_over_time(kubepods_alert{alert="reclaiming"}[5m])
+    expr: last_over_time(kubepods_alert{alert="reclaiming", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by a memory limit.'
@@ -102,7 +108,7 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsMemoryGrows
-    expr: last_over_time(kubepods_alert{alert="memory_grows"}[5m])
+    expr: last_over_time(kubepods_alert{alert="memory_grows", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
       summary: The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.
@@ -112,7 +118,7 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsMemoryNearLimit
-    expr: last_over_time(kubepods_alert{alert="memory_near_limit"}[5m])
+    expr: last_over_time(kubepods_alert{alert="memory_near_limit", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is close to a memory limit.'
@@ -123,7 +129,7 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsProblem
-    expr: last_over_time(kubepods_alert{alert="problem"}[5m])
+    expr: last_over_time(kubepods_alert{alert="problem", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} has the problem {{ $labels.problem }}.'
@@ -158,7 +164,7 @@ groups:
     annotations:
       summary: An unknown pod on {{ or $labels.node $labels.instance }} ran out of memory.
       description: >-
-        The pod ended before the agent could read it.
+        The pod ended before the agent could read it, or the API server does not know it.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
 
@@ -197,3 +203,11 @@ groups:
       summary: '{{ with $labels.node }}Node {{ . }}{{ else }}A node{{ end }} has no running agent.'
       description: The agent's pod has no address, or was not created. Read the Events in the namespace {{ $labels.namespace }}.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentmissing
+
+  - alert: KubepodsLabelsOverridden
+    expr: group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=""} or kubepods_alert{exported_namespace!=""})
+    labels: {severity: warning}
+    annotations:
+      summary: The alerts about pods are off, because the scrape of the job {{ $labels.job }} replaces their namespace.
+      description: Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden

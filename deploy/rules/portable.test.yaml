@@ -12,21 +12,21 @@ tests:
     - exp_labels: {alert: "oom_loop", problem: "oom_killed", cause: "container_limit", limit: "256Mi", setting: "limits.memory", recommended: "368Mi", leak: "true", namespace: "shop", pod: "p", container: "c", severity: critical}
       exp_annotations:
         summary: Container c of shop/p keeps running out of memory.
-        description: "It was killed 4 times at a memory limit of 256Mi (container_limit). The agent recommends limits.memory: 368Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        description: "It was killed 4 times at a memory limit of 256Mi (container_limit). Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. The agent recommends limits.memory: 368Mi. Run: kubectl kubepods explain p -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
   - {alertname: KubepodsOomLoop, eval_time: 6m}
 - interval: 1m
   input_series:
-  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="unknown", namespace="shop", pod="p"}', values: '1 stale'}
+  - {series: 'kubepods_alert{alert="oom", problem="killed", cause="unknown", namespace="shop", pod="p"}', values: '1 stale'}
   alert_rule_test:
   - alertname: KubepodsOom
     eval_time: 4m
     exp_alerts:
-    - exp_labels: {alert: "oom", problem: "oom_killed", cause: "unknown", namespace: "shop", pod: "p", severity: warning}
+    - exp_labels: {alert: "oom", problem: "killed", cause: "unknown", namespace: "shop", pod: "p", severity: warning}
       exp_annotations:
-        summary: Pod shop/p ran out of memory.
-        description: "The kernel killed a process at a memory limit (unknown). Run: kubectl kubepods explain p -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+        summary: Pod shop/p probably ran out of memory.
+        description: "The agent does not know which limit was hit. Run: kubectl kubepods explain p -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#killed
   - {alertname: KubepodsOom, eval_time: 6m}
 - interval: 1m
   input_series:
@@ -87,3 +87,19 @@ tests:
     - {labels: '{alertname="KubepodsAgentDown", instance="down"}', value: 1}
     - {labels: '{alertname="KubepodsAgentMissing", namespace="a", node="stuck"}', value: 1}
     - {labels: '{alertname="KubepodsAgentMissing", namespace="b"}', value: 1}
+- name: "KubepodsLabelsOverridden: the scrape has moved the namespace, so no alert names the agent's"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_info{job="j", namespace="agent", exported_namespace="shop", pod="p"}', values: '_x5 1x10'}
+  - {series: 'kubepods_alert{alert="oom", job="j", namespace="agent", exported_namespace="shop", pod="p"}', values: '_x5 300x10'}
+  alert_rule_test:
+  - {alertname: KubepodsLabelsOverridden, eval_time: 2m, exp_alerts: []}
+  - {alertname: KubepodsOom, eval_time: 10m, exp_alerts: []}
+  - alertname: KubepodsLabelsOverridden
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {job: j, namespace: agent, severity: warning}
+      exp_annotations:
+        summary: The alerts about pods are off, because the scrape of the job j replaces their namespace.
+        description: Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden

@@ -8,6 +8,7 @@
 #   access, moved  for each path, the status without a token, with an unbound one and with the reader's; the same for metrics at /version
 #   delayed        the alerts when the delay of lab/bursts has returned often enough
 #   dashboards     the files for Grafana's sidecar
+#   without-*      the API server's refusals of the agent's pod without the namespace's label, and without the quota
 #   cause          the output of the command in the first alert's description
 set -eu
 share=$1 out=$1/out
@@ -44,24 +45,54 @@ scrape_config() {
       (.relabelings[] | with_entries(.key |= sub("Label"; "_label")))]}'
 }
 
-# It finds the agent as it would from a pod. The rules do not wait, and do not spare young containers.
+# Pod Security enforces baseline, as on Talos. Critical pods need a quota, as on GKE.
+restrict_admission() {
+  cat >/run/admission.yaml <<END
+apiVersion: apiserver.config.k8s.io/v1
+kind: AdmissionConfiguration
+plugins:
+- name: PodSecurity
+  configuration: {apiVersion: pod-security.admission.config.k8s.io/v1, kind: PodSecurityConfiguration, defaults: {enforce: baseline}}
+- name: ResourceQuota
+  configuration:
+    apiVersion: apiserver.config.k8s.io/v1
+    kind: ResourceQuotaConfiguration
+    limitedResources:
+    - {resource: pods, matchScopes: [{scopeName: PriorityClass, operator: In, values: [system-node-critical, system-cluster-critical]}]}
+END
+  sed -i 's|$| --admission-control-config-file=/run/admission.yaml|' /run/kube-apiserver.env
+  systemctl restart kube-apiserver
+}
+
+# Prints the API server's answer to a pod like the agent's in a new namespace.
+try_agent() { # NAMESPACE LABELS
+  await create '' "{apiVersion: v1, kind: Namespace, metadata: {name: $1, labels: {$2}}}" >/dev/null
+  await api "$1/serviceaccounts/default" >/dev/null
+  api ../../../apis/apps/v1/namespaces/kubepods-exporter/daemonsets/kubepods-exporter |
+    jq '{apiVersion: "v1", kind: "Pod", metadata: {name: "agent"}, spec: .spec.template.spec | del(.serviceAccountName, .serviceAccount)}' |
+    api "$1/pods?dryRun=All" --no-fail -H 'Content-Type: application/json' --data-binary @-
+}
+
+# It finds the agent as it would from a pod. The classic rules run beside the installed ones. They do not wait, and do not spare young containers.
 start_prometheus() {
   local account=/var/run/secrets/kubernetes.io/serviceaccount
   mkdir -p $account
   cp /etc/kubernetes/pki/ca.crt $account/
   token lab prometheus >$account/token
-  selected prometheusrules | jq '.groups[].rules[] |= (del(.for) | .expr |= sub("< 300\n"; "< 0\n"))' >/run/rules.yaml
+  selected prometheusrules | jq '.groups |= map(select(.name | endswith("portable")))' >/run/portable.yaml
+  sed '/^    for: /d; s/< 300$/< 0/' deploy/rules/kubepods-exporter.rules.yaml >/run/rules.yaml
   configure "scrape_configs: [$(scrape_config | jq -c .)]"
   KUBERNETES_SERVICE_HOST=10.96.0.1 KUBERNETES_SERVICE_PORT=443 \
     prometheus --config.file=/run/prometheus.yaml --storage.tsdb.path=/run/prometheus >"$out/prometheus.log" 2>&1 &
 }
-configure() { printf 'global: {evaluation_interval: 5s}\nrule_files: [rules.yaml]\n%s\n' "$1" >/run/prometheus.yaml; }
+configure() { printf 'global: {evaluation_interval: 5s}\nrule_files: [rules.yaml, portable.yaml]\n%s\n' "$1" >/run/prometheus.yaml; }
 query() { curl -sf localhost:9090/api/v1/query --data-urlencode "query=$1"; }
 has_series() { query "$1" | jq -e '.data.result[0]' >/dev/null; }
 
-# Waits until the rules have seen the pod's OOM, whether they alert or not.
+# Waits until the rules have seen the pod's OOM, whether the classic ones alert or not.
 capture() { # DIRECTORY POD
   await has_series "kubepods_container_oom_incidents_total{pod=\"$2\"} > 0"
+  await has_series "ALERTS{alert=\"oom\", pod=\"$2\"}"
   await has_series "timestamp(ALERTS{alertname=\"KubepodsThrottled\"}) > $(date +%s) + 6"
   mkdir "$out/$1"
   curl -sf "$agent:10990/metrics" >"$out/$1/metrics"
@@ -74,6 +105,7 @@ capture() { # DIRECTORY POD
 status() { curl -s --retry 10 -o /run/body -w '%{http_code}' ${2:+-H "Authorization: Bearer $2"} "$agent:10990$1?pod=lab/spinner&name=lab/spinner"; }
 try_tokens() { for path; do echo "$path $(status "$path") $(status "$path" "$unbound") $(status "$path" "$reader")"; done; }
 
+restrict_admission
 await kubectl apply --server-side --validate=false -f "$share/objects.yaml"
 run_pod old Always 'memory: 32Mi' "mkdir /tmp/once && exec $allocate; sleep 3600"
 run_pod spinner Always 'cpu: 50m' 'while :; do :; done'
@@ -84,6 +116,8 @@ REGISTRY='' STACK=stack bash -e "$share/readme.sh"
 api 'kubepods-exporter/configmaps?labelSelector=grafana_dashboard=1' | jq -r '.items[].data | keys[]' >"$out/dashboards"
 start_prometheus
 await has_new_agent
+try_agent unlabelled '' >"$out/without-label"
+try_agent labelled 'pod-security.kubernetes.io/enforce: privileged' >"$out/without-quota"
 await has_series 'up == 1'
 # On this slow node, a scrape could otherwise see the pod before its OOM.
 pkill -STOP -x prometheus
@@ -91,7 +125,7 @@ run_pod first Never 'memory: 32Mi' "$allocate"
 await pod_has first '.status.phase == "Failed"'
 pkill -CONT -x prometheus
 capture installed first
-curl -sf localhost:9090/api/v1/alerts | jq -r '.data.alerts[] | select(.labels.alertname == "KubepodsOom").annotations.description' >"$out/description"
+curl -sf localhost:9090/api/v1/alerts | jq -r '.data.alerts[] | select(.labels.alert == "oom" and .labels.pod == "first").annotations.description' >"$out/description"
 
 upgrade --set 'nodeSelector.kubernetes\.io/os=none'
 await has_no_agent
@@ -103,7 +137,7 @@ upgrade --set 'nodeSelector.kubernetes\.io/os=linux,web.privateReports=false'
 await has_new_agent
 capture upgraded meanwhile
 helm -n kubepods-exporter test kubepods-exporter | tee "$out/helm"
-await has_series 'ALERTS{alertname="KubepodsThrottledTooLong", pod="bursts"}'
+await has_series 'ALERTS{alertname="KubepodsThrottledTooLong", alert="", pod="bursts"}'
 curl -sf localhost:9090/api/v1/alerts >"$out/delayed"
 
 # Without the Operator, the agent's own series have no namespace.

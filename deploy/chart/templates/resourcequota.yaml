@@ -1,6 +1,6 @@
 {{- include "kubepods-exporter.defaults" . }}
-{{- if .Values.resourceQuota.create }}
-# Some admission plugins, GKE's for one, let pods be critical outside kube-system only where a quota speaks of them.
+{{- if and .Values.resourceQuota.create .Values.priorityClassName }}
+# GKE admits a critical pod outside kube-system only if a quota covers its priority class.
 apiVersion: v1
 kind: ResourceQuota
 metadata:

@@ -52,6 +52,7 @@ public final class Agent implements AutoCloseable {
                     Version.NUMBER,
                     StatusFamilies.of(sources, loop, security),
                     config.metrics().profile());
+            sources.awaitSpecsForDowntime();
             server = HttpServer.start(config.web().listenAddress(), routes(config), security);
         } catch (IOException | RuntimeException e) {
             sources.close();

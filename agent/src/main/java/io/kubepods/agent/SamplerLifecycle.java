@@ -42,6 +42,7 @@ public final class SamplerLifecycle implements AutoCloseable {
     private final @Nullable StateSaver saver;
     private final Inotify.Opened watches;
     private final KernelLogDevice kernelLog;
+    private boolean hasRestored;
 
     /**
      * For simulated time, in which a tick waits for its files however long they take.
@@ -75,7 +76,10 @@ public final class SamplerLifecycle implements AutoCloseable {
         watches = Inotify.open();
         watch();
         if (state != null) {
-            state.read().ifPresent(this::restore);
+            state.read()
+                    .ifPresentOrElse(
+                            this::restore,
+                            () -> state.directoryTime().ifPresent(new SavedState(sampler)::replacePodAt));
             state.readFloors().ifPresent(new SavedState(sampler)::restore);
         }
         kernelLog = new KernelLogDevice(kmsg);
@@ -94,6 +98,7 @@ public final class SamplerLifecycle implements AutoCloseable {
     }
 
     private void restore(StateFile.State saved) {
+        hasRestored = true;
         new SavedState(sampler).restore(saved.ooms());
         new SavedState(sampler).restore(saved.alerts());
         sampler.terminations(Terminations::log)
@@ -113,6 +118,11 @@ public final class SamplerLifecycle implements AutoCloseable {
         } else {
             log.info("Kernel log not available, so OOM incidents will not name the killed process: {}", problem.get());
         }
+    }
+
+    /** True if the kernel log has the OOM kills since the previous agent has stopped. */
+    boolean canReadDowntime() {
+        return hasRestored && readsKernelLog();
     }
 
     boolean readsKernelLog() {

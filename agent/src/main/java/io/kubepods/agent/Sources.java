@@ -38,6 +38,8 @@ public final class Sources implements LocalNode {
     /** Spreads the first list requests of a rollout over this time, but at most a tenth of --kube.sync-timeout. */
     private static final Duration MAX_LIST_JITTER = Duration.ofSeconds(2);
 
+    private static final Duration MAX_WAIT_FOR_SPECS = Duration.ofSeconds(10);
+
     final NodeSampler sampler;
     final @Nullable ApiClient api;
     final @Nullable PodsFile pods;
@@ -107,6 +109,19 @@ public final class Sources implements LocalNode {
         }
         if (stats != null) {
             stats.start();
+        }
+    }
+
+    /** The first tick finds the OOM kills of the downtime in the kernel log, and needs the specs of their pods to name the limit. */
+    void awaitSpecsForDowntime() {
+        if (watcher == null || !lifecycle.canReadDowntime()) {
+            return;
+        }
+        try {
+            watcher.awaitSync(
+                    Collections.min(List.of(MAX_WAIT_FOR_SPECS, Duration.ofNanos(syncUntil - clock.getAsLong()))));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -137,6 +137,12 @@ final class AlertHistory {
         }
     }
 
+    void closeIfOlderThan(Instant time) {
+        if (last.isBefore(time)) {
+            closesAt = Instant.EPOCH;
+        }
+    }
+
     boolean isDue(Instant now) {
         if (labels != null || harm == null || !closesAt.isAfter(now)) {
             return false;

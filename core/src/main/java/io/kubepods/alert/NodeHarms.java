@@ -2,13 +2,18 @@ package io.kubepods.alert;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Course;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.measure.node.NodeState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The harms of the node and of the agent itself. */
 public final class NodeHarms {
@@ -20,18 +25,31 @@ public final class NodeHarms {
     /** Of the node's memory. */
     private static final double LEFT_UNTIL_EVICTION = 0.03;
 
+    /** The time in which the API may name the pod, or its status may show the kill. */
+    private static final Duration NAMING = Duration.ofSeconds(30);
+
     private NodeHarms() {}
 
     /** @param impairments the values of the label {@code problem} */
-    public static List<Harm> of(NodeState node, List<OomIncident> ooms, Collection<String> impairments, Instant now) {
+    public static List<Harm> of(
+            NodeState node,
+            List<OomIncident> ooms,
+            List<Termination> ends,
+            Collection<String> impairments,
+            Instant now) {
         List<Harm> harms = new ArrayList<>();
+        List<Termination> withoutIncident = ends.stream()
+                .filter(end -> end.isSuspectedOom() || (end.cause() == TerminationCause.OOM && end.oom() == null))
+                .collect(Collectors.toCollection(ArrayList::new));
         for (OomIncident oom : ooms) {
             if (oom.time().plus(AlertHistory.LONGEST_HOLD).isBefore(now)) {
                 continue;
             }
             if (oom.cause().isOfNode()) {
                 harms.add(harm(OOM, "", oom.cause().label(), List.of(oom.time())));
-            } else if (oom.podUid().isEmpty()) {
+            } else if (oom.namespace().isEmpty()
+                    && oom.time().plus(NAMING).isBefore(now)
+                    && !claim(oom, withoutIncident)) {
                 harms.add(harm(OOM_IN_UNKNOWN_POD, "", "", List.of(oom.time())));
             }
         }
@@ -41,6 +59,19 @@ public final class NodeHarms {
         }
         impairments.forEach(each -> harms.add(harm(IMPAIRED, each, "", List.of())));
         return harms;
+    }
+
+    /** Removes a termination that can be this kill, and so has the alert about it. Returns false if there is none. */
+    private static boolean claim(OomIncident oom, List<Termination> candidates) {
+        return candidates.stream()
+                .filter(end -> oom.podUid().isEmpty()
+                        && end.time().isBefore(oom.time().plus(NAMING))
+                        && end.time()
+                                .plus(EndProblems.JUST_NOW)
+                                .isAfter(oom.time().plus(NAMING)))
+                .findFirst()
+                .map(candidates::remove)
+                .orElse(false);
     }
 
     private static Harm harm(Trigger trigger, String problem, String cause, List<Instant> times) {

@@ -6,6 +6,7 @@ import io.kubepods.diagnosis.Alert;
 import io.kubepods.model.FairShare;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +24,9 @@ public final class OpenAlerts {
     /** With the harms that have not opened an alert yet. */
     private static final int MAX_HISTORIES = 500;
 
+    /** An agent is scraped at least this often, so it has reported all older terminations when it stops. */
+    private static final Duration SCRAPE_INTERVAL = Duration.ofMinutes(1);
+
     /** Each Job is a workload of its own, so a flood of them must not hide another kind of alert. */
     private static final FairShare<AlertHistory> FAIR =
             FairShare.<AlertHistory>byNamespace(each -> each.key.namespace()).thenBy(each -> each.alert);
@@ -34,6 +38,7 @@ public final class OpenAlerts {
 
     private List<OpenAlert> series = List.of();
     private Set<AlertHistory> leftOut = Set.of();
+    private Instant reportedUntil = Instant.EPOCH;
     private long dropped;
     private boolean isUnsaved;
 
@@ -75,6 +80,7 @@ public final class OpenAlerts {
                 ? !uid.isEmpty() && pods.problem().isEmpty()
                 : pod.lifecycle().isDeleted();
         history.update(harm, isDeleted, now);
+        history.closeIfOlderThan(reportedUntil);
         return !history.canBeForgotten(now);
     }
 
@@ -127,6 +133,11 @@ public final class OpenAlerts {
     public List<SavedAlert> save() {
         isUnsaved = false;
         return histories.values().stream().map(AlertHistory::save).toList();
+    }
+
+    /** Keeps terminations that an earlier agent has reported from opening a second alert. Its labels could differ from the first. */
+    public void takeOverAt(Instant time) {
+        reportedUntil = time.minus(SCRAPE_INTERVAL);
     }
 
     /** Skips the alerts that only a newer agent knows. */

@@ -18,6 +18,7 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Resize;
 import io.kubepods.model.kubelet.Workload;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,9 @@ public record PodHarms(
 
     /** @param addValues puts the recommended values into a problem's fix */
     public List<Harm> of(List<Problem> problems, UnaryOperator<Problem> addValues) {
+        if (namespace.isEmpty()) {
+            return List.of(); // nobody could act on a uid. The node reports its OOM kills
+        }
         List<Harm> harms = new ArrayList<>(0);
         for (Problem problem : problems) {
             for (Trigger trigger : Catalogue.triggers(problem.id())) {
@@ -107,7 +111,7 @@ public record PodHarms(
         return end.time().equals(problem.time()) && container(end).equals(requireNonNullElse(problem.container(), ""));
     }
 
-    private static boolean isAlike(Termination end, Termination other) {
+    private boolean isAlike(Termination end, Termination other) {
         return end.cause() == other.cause()
                 && container(end).equals(container(other))
                 && cause(end).equals(cause(other))
@@ -125,6 +129,9 @@ public record PodHarms(
 
     private static String cause(Termination end) {
         OomIncident oom = end.oom();
+        if (end.isSuspectedOom()) {
+            return OomCause.UNKNOWN.label();
+        }
         if (end.cause() == TerminationCause.OOM) {
             return (oom == null ? OomCause.UNKNOWN : oom.cause()).label();
         }
@@ -132,9 +139,22 @@ public record PodHarms(
         return disruption == null ? "" : requireNonNullElse(disruption.resource(), "");
     }
 
-    private static String limit(Termination end) {
+    /** The spec has the limit of a container that no agent has read, unless the pod was resized. */
+    private String limit(Termination end) {
         OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
-        return oom != null && Value.isNumber(oom.limitBytes()) ? HumanUnits.limit(oom.limitBytes()) : "";
+        if (oom == null) {
+            return "";
+        }
+        PodSpec spec = pod == null || !end.podUid().equals(uid)
+                ? PodSpec.NONE
+                : pod.info().spec();
+        if (oom.cause() == OomCause.CONTAINER_LIMIT
+                && spec.isKnown()
+                && spec.resize() == Resize.NONE
+                && !Value.isNumber(oom.limitBytes())) {
+            return SpecLimits.of(Problem.MEMORY, container(end), spec).text(false);
+        }
+        return Value.isNumber(oom.limitBytes()) ? HumanUnits.limit(oom.limitBytes()) : "";
     }
 
     private AlertLabels labels(Trigger trigger, Problem problem, String cause, String limit, boolean isLeak) {

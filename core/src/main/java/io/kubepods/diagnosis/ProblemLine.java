@@ -71,7 +71,7 @@ public final class ProblemLine {
 
     private static String subject(String pod, Problem problem) {
         if (pod.isEmpty()) {
-            return "A deleted pod";
+            return "An unknown pod";
         }
         return problem.container() == null ? "Pod " + pod : "Container " + pod + "/" + problem.container();
     }

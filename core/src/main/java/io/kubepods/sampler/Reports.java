@@ -69,7 +69,7 @@ public final class Reports {
     /** Returns the alerts to export. Call after {@link #problems}, within the same sample. */
     public List<OpenAlert> alerts() {
         List<Harm> harms = new ArrayList<>(parts.problems.harms());
-        harms.addAll(NodeHarms.of(parts.model.node().get(0), sampler.ooms(), parts.impairments.get(), now()));
+        harms.addAll(NodeHarms.of(parts.model.node().get(0), sampler.ooms(), ends(), parts.impairments.get(), now()));
         return parts.alerts.update(harms, now());
     }
 

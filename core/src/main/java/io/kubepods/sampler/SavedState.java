@@ -32,6 +32,13 @@ public final class SavedState {
         sampler.exclusively(() -> parts.alerts.restore(alerts, Instant.ofEpochMilli(parts.wallMillis.getAsLong())));
     }
 
+    /** For an agent without a saved state. The one in the previous pod has reported what happened well before this time. */
+    public void replacePodAt(Instant time) {
+        if (time.toEpochMilli() <= parts.wallMillis.getAsLong()) {
+            sampler.exclusively(() -> parts.alerts.takeOverAt(time));
+        }
+    }
+
     public List<SavedAlert> takeAlerts() {
         synchronized (sampler) {
             return parts.alerts.save();

@@ -37,7 +37,7 @@ public final class GrafanaJson {
         json.put("graphTooltip", 1);
         json.put("refresh", dashboard.refresh());
         json.put("time", object("from", dashboard.from(), "to", "now"));
-        json.put("links", List.of(link()));
+        json.put("links", Dashboard.all().stream().map(GrafanaJson::link).toList());
         json.put("templating", object("list", variables(dashboard.variables())));
         json.put(
                 "annotations",
@@ -50,22 +50,32 @@ public final class GrafanaJson {
         return json;
     }
 
-    /** Links to the other dashboards, with the same variables and time range. */
-    private static Object link() {
-        Map<String, Object> link = object("type", "dashboards", "tags", List.of(TAG), "title", "Dashboards");
-        link.put("asDropdown", true); // six links would take a line of the first screen
-        link.put("includeVars", true);
+    /** Grafana's menu of dashboards passes on all variables or none. "All" nodes or namespaces would leave a dashboard empty that takes only one. */
+    private static Object link(Dashboard target) {
+        Map<String, Object> link =
+                object("type", "link", "title", target.title().replace("kubepods / ", ""));
+        link.put("url", "/d/" + target.uid() + "?${datasource:queryparam}&${cluster:queryparam}");
+        link.put("tags", List.of());
+        link.put("asDropdown", false);
+        link.put("includeVars", false);
         link.put("keepTime", true);
         link.put("targetBlank", false);
-        link.put("icon", "external link");
+        link.put("icon", "dashboard");
         link.put("tooltip", "");
-        link.put("url", "");
         return link;
+    }
+
+    /** Without a current value, Grafana takes the first data source by name. */
+    private static Object dataSource() {
+        Map<String, Object> json =
+                object("name", "datasource", "label", "Data source", "type", "datasource", "query", "prometheus");
+        json.put("current", object("text", "default", "value", "default"));
+        return json;
     }
 
     private static List<Object> variables(List<Variable> variables) {
         List<Object> list = new ArrayList<>();
-        list.add(object("name", "datasource", "label", "Data source", "type", "datasource", "query", "prometheus"));
+        list.add(dataSource());
         for (Variable variable : variables) {
             Map<String, Object> json = object("name", variable.name(), "label", variable.title(), "type", "query");
             json.put("datasource", DATASOURCE);

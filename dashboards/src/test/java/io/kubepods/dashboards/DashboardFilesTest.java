@@ -220,10 +220,8 @@ class DashboardFilesTest {
             assertTrue(uids.add(dashboard.uid()), dashboard.uid());
             JsonNode json = json(dashboard);
             LINK.matcher(json.toString()).results().forEach(match -> linked.add(match.group(1)));
-            assertEquals(json.get("tags"), json.get("links").get(0).get("tags"), "it is one of those that are linked");
         }
-        assertEquals(Set.of("kubepods-node", "kubepods-pod"), linked);
-        assertTrue(uids.containsAll(linked), () -> linked + " of " + uids);
+        assertEquals(uids, linked);
     }
 
     private static List<JsonNode> panels(Dashboard dashboard, String type) {

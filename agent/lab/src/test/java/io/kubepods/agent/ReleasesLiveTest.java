@@ -143,7 +143,13 @@ class ReleasesLiveTest {
                         .has("set resources.*--requests")
                         .json()
                         .at("/pods/0/problems/0");
-                List.of("fix", "edits", "commands")
+                // The released plugin leaves out the remark that a value is an estimate.
+                assertTrue(
+                        actual.path("fix")
+                                .asString()
+                                .startsWith(expected.required("fix").asString()),
+                        name);
+                List.of("edits", "commands")
                         .forEach(field -> assertEquals(expected.required(field), actual.path(field), name));
             }
         }
@@ -200,7 +206,7 @@ class ReleasesLiveTest {
                 FORMATS.forEach(format -> cluster.run(command + " -o " + format).exits(0));
             }
 
-            cluster.run("top -A").has("shop/cart-.*throttled");
+            cluster.run("top -A").has("shop/cart-.*(throttled|always at)");
             cluster.run("incidents -A").has("OOM");
             Result cart =
                     cluster.run("explain deploy/cart").has(commit.equals("7c3463d") ? "older\\s+agent" : "throttled");

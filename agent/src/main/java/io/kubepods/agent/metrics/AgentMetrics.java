@@ -41,6 +41,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Metrics of the agent and its JVM.
@@ -207,9 +208,10 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
         registry.getPrometheusRegistry().scrape(this::isInProfile).forEach(scrape::add);
     }
 
-    /** @param family as Micrometer names it, without {@code _total} */
+    /** @param family as Micrometer names it, without {@code _total} or {@code _info} */
     private boolean isInProfile(String family) {
-        return inProfile.computeIfAbsent(family, name -> profile.has(name) || profile.has(name + "_total"));
+        return inProfile.computeIfAbsent(
+                family, name -> Stream.of("", "_total", "_info").anyMatch(suffix -> profile.has(name + suffix)));
     }
 
     /** Unlike the node's metrics and like Micrometer's, they have no unit, and in protobuf counters have the time of their creation. */

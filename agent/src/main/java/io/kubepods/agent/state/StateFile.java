@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -179,6 +180,16 @@ public final class StateFile {
             log.warn("Ignoring state file {}: {}. Renamed to {}. OOM counts start from zero.", file, problem, aside);
         } catch (IOException e) {
             log.warn("Ignoring state file {}: {}. OOM counts start from zero.", file, problem);
+        }
+    }
+
+    /** When the file's directory was last changed. For a new emptyDir, that is when the kubelet set up the agent's pod. */
+    public Optional<Instant> directoryTime() {
+        try {
+            return Optional.of(
+                    Files.getLastModifiedTime(file.toAbsolutePath().getParent()).toInstant());
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 

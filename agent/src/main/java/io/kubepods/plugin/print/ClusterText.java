@@ -158,7 +158,8 @@ public record ClusterText(Terminal terminal, boolean isWide) {
         for (List<Incident> same : groups(report.incidents(), each -> isWide ? each : kind(each))) {
             Incident last = same.get(0);
             List<String> pods = same.stream().map(Incident::podPath).distinct().toList();
-            terminal.heading("Pod " + last.podPath() + (last.node().isEmpty() ? "" : " on node " + last.node())
+            terminal.heading((last.podPath().isEmpty() ? "An unknown pod" : "Pod " + last.podPath())
+                    + (last.node().isEmpty() ? "" : " on node " + last.node())
                     + (isWide ? ", at " + last.time().truncatedTo(ChronoUnit.SECONDS) : ""));
             if (pods.size() > 1) {
                 text.wrapped("Also in ", names(pods.subList(1, pods.size()), MAX_PODS))

@@ -30,7 +30,7 @@ class RulesTest {
     private static final Path TESTS = Path.of("../deploy/rules/kubepods-exporter.test.yaml");
     private static final String PAGES = "https://github.com/kubepods/kubepods-exporter/blob/main/";
     private static final String MANUAL = "deploy/rules/README.md";
-    private static final Set<String> OF_THE_SCRAPE = Set.of("job", "instance", "cluster");
+    private static final Set<String> OF_THE_SCRAPE = Set.of("job", "instance", "cluster", "exported_namespace");
     private static final Set<String> SEVERITIES = Set.of("critical", "warning", "info");
 
     private static List<JsonNode> alerts() throws IOException {
@@ -86,7 +86,8 @@ class RulesTest {
             assertTrue(SEVERITIES.contains(severity) || severity.contains("$labels"), name);
             assertTrue(text(alert, "annotations", "summary").endsWith("."), name);
             String description = text(alert, "annotations", "description");
-            String end = name.startsWith("KubepodsAgent") ? "\\." : "(\\.|}}) Run: kubectl kubepods .*}}[ a-z-]*";
+            String end =
+                    name.matches("Kubepods(Agent|Labels).*") ? "\\." : "(\\.|}}) Run: kubectl kubepods .*}}[ a-z-]*";
             assertTrue(description.matches(".*" + end), name);
             // In vmalert 1.79, a missing label is nil unless index reads it. The query is then invalid, and the alert
             // does not fire.
@@ -132,9 +133,9 @@ class RulesTest {
             assertTrue(names.add(name) && SEVERITIES.contains(text(rule, "labels", "severity")), name);
             assertTrue(anchors(MANUAL).contains(name.toLowerCase(Locale.ROOT)), name);
             assertFalse(rule.toString().matches(".*(query|ALERTS|:kubepods_).*"), name);
-            if (text(rule, "expr").contains("kubepods_alert")) {
+            if (text(rule, "expr").startsWith("last_over_time")) {
                 assertFalse(rule.has("for"), name);
-                expressions.add(text(rule, "expr"));
+                expressions.add(text(rule, "expr").replace(", exported_namespace=\"\"", ""));
             }
         }
         assertEquals(

@@ -15,6 +15,7 @@ import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.model.kubelet.Pod;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,13 +51,13 @@ public final class AlertNode implements AutoCloseable {
         }
     }
 
-    public AlertNode(Path directory, String profile, int scrapeSeconds) {
+    public AlertNode(Path directory, String profile, int scrapeSeconds) throws IOException {
         this.scrapeSeconds = scrapeSeconds;
         node = SimulatedNode.withKubepods(directory);
         node.bootId("boot");
         start = node.clock.instant();
         pods = new ApiPods(node.clock::nanos);
-        stateFile = directory.resolve("state.json");
+        stateFile = Files.createDirectories(directory.resolve("state")).resolve("state.json");
         agent = new SimulatedAgent(node, stateFile, () -> node.sampler(pods.source()));
         settings = new MetricSettings(Map.of("label_team", "team"), Profile.of(profile, List.of()), Set.of());
         agent.start();

@@ -141,8 +141,13 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
 
     private static boolean isOnlyContainerWithPodsLimit(CgroupOomCounters container) {
         CgroupOomCounters pod = container.parent;
-        if (pod == null || !Value.isNumber(pod.limit) || container.name().isEmpty()) {
+        if (pod == null || container.name().isEmpty()) {
             return false;
+        }
+        if (!Value.isNumber(pod.limit)) { // the pod came and went while no agent ran
+            return pod.isRemoved
+                    && pod.pod != null
+                    && pod.pod.spec.allContainers().count() == 1;
         }
         for (CgroupOomCounters other : pod.children) {
             if (!other.isRemoved

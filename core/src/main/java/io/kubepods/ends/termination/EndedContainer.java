@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param probes those that can have ended it, the likeliest first
  * @param stoppedFor why the kubelet has stopped it: {@link #SANDBOX} or {@link #POST_START_HOOK}; or {@link #NODE_RESTART}
  * @param gracePeriodSeconds of its pod's deletion, if it was killed because it still ran after that time
- * @param earlierOomKills from before the agent's first start, if one of them has ended it or may have
+ * @param earlierOomKills from a time without an agent, if one of them has ended it or may have
  * @param killer null also if nothing points to one
  */
 public record EndedContainer(

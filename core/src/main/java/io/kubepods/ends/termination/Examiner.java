@@ -108,9 +108,15 @@ final class Examiner {
         if (isOom) {
             recordKill(exit, time, oom, incident.isEmpty() && oom != null);
         } else {
-            recordExit(exit, time, oom, wasWatched ? 0 : kills.countedBeforeFirstStart(), ooms);
+            recordExit(exit, time, oom, wasWatched ? 0 : unassignedKills(kills), ooms);
         }
         return true;
+    }
+
+    /** The OOM kills of the time without an agent, of which one may be this end. A pod that still has a cgroup has its own counter. */
+    private long unassignedKills(OomKills kills) {
+        long ofSlices = observations.hasCgroup(kills.pod().uid()) ? 0 : kills.countedInUnknownPods();
+        return kills.countedBeforeFirstStart() + ofSlices;
     }
 
     private boolean isKnown(Exit exit, String id) {

@@ -337,7 +337,15 @@ final class Observations {
         long used =
                 byUid.values().stream().mapToLong(Shortage.Use::workingSetBytes).sum();
         String signal = threshold == null || limit < 0 ? null : Shortage.signal(threshold, limit, used);
-        return all.isEmpty() ? null : new Shortage(signal, byUid.get(victimUid), Shortage.suspects(all));
+        long total = model.node().get(0).memory().total();
+        long freeOnNode =
+                total - all.stream().mapToLong(Shortage.Use::workingSetBytes).sum();
+        long free = (limit < 0 ? freeOnNode : Math.min(freeOnNode, limit - used))
+                - Objects.requireNonNullElse(threshold, 0L);
+        List<Shortage.Use> suspects = Shortage.suspects(all);
+        return all.isEmpty()
+                ? null
+                : new Shortage(signal, byUid.get(victimUid), suspects, Shortage.unexplained(free, total, suspects));
     }
 
     Map<String, Long> serviceWorkingSets() {

@@ -45,6 +45,14 @@ record OomKills(OomHistory history, Pod pod, String id, String name, ContainerEx
         return mayBeOom(exit) ? history.earlierKills().ofRemoved(pod.uid()) : 0;
     }
 
+    /** The kills since this end that only a slice has counted, because their pods were gone; 0 if this exit shows no kill. */
+    long countedInUnknownPods() {
+        return history.incidents().stream()
+                .filter(each ->
+                        mayBeOom(exit) && each.podUid().isEmpty() && each.time().isAfter(time))
+                .count();
+    }
+
     /** The pod's ended instances, without those that have ended otherwise. The status shows only the last two of each container. */
     private long possibleVictims() {
         long restarts = pod.containers().values().stream()

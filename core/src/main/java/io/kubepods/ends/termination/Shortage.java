@@ -13,8 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param signal for an eviction: memory.available or allocatableMemory.available; null if unknown
  * @param victim null if the agent has not seen the pod
  * @param suspects those that grew most beyond their requests, and the pod that was furthest above its request; the likeliest first
+ * @param unexplainedBytes memory that no known pod or service used, if it is far more than the suspects have taken; otherwise null
  */
-public record Shortage(@Nullable String signal, @Nullable Use victim, List<Use> suspects) {
+public record Shortage(
+        @Nullable String signal,
+        @Nullable Use victim,
+        List<Use> suspects,
+        @Nullable Long unexplainedBytes) {
     public static final int MINUTES = 5;
 
     private static final int MAX_GROWN = 3;
@@ -57,8 +62,21 @@ public record Shortage(@Nullable String signal, @Nullable Use victim, List<Use> 
     }
 
     public boolean hasClearSuspect() {
-        return suspects.size() == 1
-                || suspects.get(0).weight() >= 2 * suspects.get(1).weight();
+        return unexplainedBytes == null
+                && (suspects.size() == 1
+                        || suspects.get(0).weight() >= 2 * suspects.get(1).weight());
+    }
+
+    /**
+     * A process can take much memory and end between two reads. The kernel itself uses up to about a tenth of the node's.
+     *
+     * @param free what the known pods and services have left of the node's memory, or of the limit of all pods if that is less
+     */
+    static @Nullable Long unexplained(long free, long nodeBytes, List<Use> suspects) {
+        long taken = suspects.stream()
+                .mapToLong(use -> Math.max(use.grownBytes, use.aboveRequest()))
+                .sum();
+        return nodeBytes > 0 && free > Math.max(nodeBytes / 10, 2 * taken) ? free : null;
     }
 
     static List<Use> suspects(List<Use> all) {

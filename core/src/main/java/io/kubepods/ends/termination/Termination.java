@@ -112,6 +112,11 @@ public record Termination(
         return disruption == null && containers.stream().anyMatch(each -> each.gracePeriodSeconds() != null);
     }
 
+    /** True if a container got SIGKILL while no agent ran, and the kernel has counted an OOM kill that may be this one. */
+    public boolean isSuspectedOom() {
+        return cause == TerminationCause.KILLED && containers.stream().anyMatch(each -> each.earlierOomKills() != null);
+    }
+
     public boolean isCausedBy(OomIncident incident) {
         return cause == TerminationCause.OOM
                 && oom != null

@@ -52,7 +52,7 @@ public final class IncidentReporter {
 
     public static String subject(OomIncident oom) {
         String container = oom.container().isEmpty() ? " (container unknown)" : "/" + oom.container();
-        String subject = oom.pod().isEmpty() ? "a deleted pod" : path(oom.namespace(), oom.pod()) + container;
+        String subject = oom.pod().isEmpty() ? "an unknown pod" : path(oom.namespace(), oom.pod()) + container;
         return "OOM kill in " + subject;
     }
 

@@ -45,7 +45,7 @@ class PrometheusDeliveryLiveTest {
             if (ruler.equals("vmalert")) {
                 processes.add(vmalert(prometheus, alertmanager));
             }
-            prometheus.await("1", "max(up)");
+            prometheus.await("1", "kubepods_agent_build_info");
             prometheus.await("1", "count({job='kubepods-exporter'}) <= bool 20");
             long killedAt = System.nanoTime();
             node.count(containerPath(1, 1), PlainNode.Event.OOM, 1);

@@ -23,7 +23,7 @@ import tools.jackson.databind.ObjectMapper;
  * takes a ready archive of the image.
  */
 class ClusterLiveTest {
-    private static final Pattern HELM_COMMAND = Pattern.compile("(?m)^helm (.*\\\\\n)*.*\n");
+    private static final Pattern INSTALL_COMMAND = Pattern.compile("(?m)^(helm|kubectl) (.*\\\\\n)*.*\n");
 
     private static NodeLab lab;
     private static List<String> paths;
@@ -35,7 +35,11 @@ class ClusterLiveTest {
         String readme = Files.readString(Repository.path("README.md"));
         Files.writeString(
                 lab.share.resolve("readme.sh"),
-                HELM_COMMAND.matcher(readme).results().map(MatchResult::group).collect(joining()));
+                INSTALL_COMMAND
+                        .matcher(readme)
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(joining()));
         lab.runCluster();
     }
 
@@ -55,6 +59,29 @@ class ClusterLiveTest {
         assertTrue(oomSeries("installed", "old").stream().anyMatch(line -> line.contains("oom_kills_total")));
     }
 
+    /** The API server enforces baseline, and limits the critical priority classes as GKE does. */
+    @Test
+    void theAgentNeedsTheLabelAndTheQuotaOfTheReadme() throws IOException {
+        assertTrue(lab.text("without-label").contains("violates PodSecurity"), lab.text("without-label"));
+        assertTrue(
+                lab.text("without-quota").contains("insufficient quota to match these scopes"),
+                lab.text("without-quota"));
+    }
+
+    @Test
+    void thePortableRulesReportBothKillsWithTheirLimit() throws IOException {
+        assertEquals(
+                List.of("first 32Mi", "meanwhile 32Mi"),
+                json("upgraded/alerts").findValues("metric").stream()
+                        .filter(labels -> labels.path("alert").asString("").equals("oom"))
+                        .map(labels -> labels.path("pod").asString() + " "
+                                + labels.path("limit").asString(""))
+                        .filter(alert -> !alert.startsWith(
+                                "old ")) // it alerts if it was killed in the minute before the installation
+                        .sorted()
+                        .toList());
+    }
+
     @Test
     void throttlingAlerts() throws IOException {
         assertEquals(Set.of("lab/spinner"), alerts("installed", "KubepodsThrottled"));
@@ -63,6 +90,7 @@ class ClusterLiveTest {
     @Test
     void aDelayAlertsAndEachThrottledPodGetsOneAlert() throws IOException {
         List<String> throttled = json("delayed").findValues("labels").stream()
+                .filter(labels -> !labels.has("alert"))
                 .map(labels -> labels.path("alertname").asString() + " "
                         + labels.path("pod").asString(""))
                 .filter(alert -> alert.contains("Throttled"))
@@ -117,10 +145,10 @@ class ClusterLiveTest {
         return new ObjectMapper().readTree(lab.text(file));
     }
 
-    /** The pods for which the alert has fired so far. */
+    /** The pods for which the classic alert has fired so far. */
     private static Set<String> alerts(String step, String alert) throws IOException {
         return json(step + "/alerts").findValues("metric").stream()
-                .filter(labels -> labels.path("alertname").asString().equals(alert))
+                .filter(labels -> labels.path("alertname").asString().equals(alert) && !labels.has("alert"))
                 .map(labels -> labels.path("namespace").asString("") + "/"
                         + labels.path("pod").asString())
                 .collect(toSet());

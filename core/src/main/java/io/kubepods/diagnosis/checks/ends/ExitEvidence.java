@@ -74,7 +74,7 @@ final class ExitEvidence {
         }
         Long kills = container.earlierOomKills();
         if (kills != null) {
-            return "The pod had at least " + count(kills, "OOM kill") + " before the agent started.";
+            return "The kernel counted at least " + count(kills, "OOM kill") + " before the agent started.";
         }
         return container.watched()
                 ? "The kernel counted no OOM kill."

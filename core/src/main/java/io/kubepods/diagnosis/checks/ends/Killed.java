@@ -1,11 +1,13 @@
 package io.kubepods.diagnosis.checks.ends;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 
 public final class Killed implements Check {
@@ -21,7 +23,7 @@ public final class Killed implements Check {
                         "The container ended with the exit code of SIGKILL or SIGTERM, but no OOM kill or probe explains it.",
                         FIX)
                 .with(Trait.IN_LAST_LOG)
-                .alerts(Trigger.CRASH_LOOP);
+                .alerts(Trigger.at(Alert.OOM, 1).onlyIf(Termination::isSuspectedOom), Trigger.CRASH_LOOP);
     }
 
     @Override
@@ -35,7 +37,7 @@ public final class Killed implements Check {
                 .suspicion("A process sent that signal, or the program exited with this code by itself.")
                 .fix(FIX);
         if (container.earlierOomKills() != null) {
-            problem.suspicion("It was OOM-killed. The pod's counter does not say which of its ends that was.")
+            problem.suspicion("It was OOM-killed. The counters do not say which termination that was.")
                     .fix("Compare its memory with its limits.memory. The agent will see the next kill.");
         }
         return Result.of(ExitEvidence.add(problem, facts, container));

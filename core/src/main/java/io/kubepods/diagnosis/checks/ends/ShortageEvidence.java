@@ -25,6 +25,14 @@ final class ShortageEvidence {
         List<Shortage.Use> suspects = shortage.suspects();
         problem.evidence(victim == null ? "" : "The pod used " + amount(victim) + ".")
                 .evidence(growth(suspects));
+        Long unexplained = shortage.unexplainedBytes();
+        if (unexplained != null) {
+            return problem.evidence("That does not explain the shortage: " + bytes(unexplained)
+                            + " were not used by any pod or service that the agent saw.")
+                    .suspicion("A process took much memory and ended within seconds, or the kernel holds it.")
+                    .fix("Read the node's kernel log and journal for that time.")
+                    .fixedBy(Problem.OPERATOR);
+        }
         if (suspects.isEmpty() || victim == null) {
             return problem;
         }

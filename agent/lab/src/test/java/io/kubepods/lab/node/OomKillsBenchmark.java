@@ -1,0 +1,132 @@
+package io.kubepods.lab.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Compares the alerts about real OOM kills with the kernel's log. {@code agent/lab/kills/guest.sh} has the steps. */
+class OomKillsBenchmark {
+    private static final Pattern KILL =
+            Pattern.compile("task_memcg=\\S*-pod([0-9a-f_]{36})\\.slice/cri-containerd-(\\w+)");
+
+    private final List<String> faults = new ArrayList<>();
+
+    /** By level and phase: the kills, those that a status shows, and those whose alert names the container. */
+    private final Map<String, int[]> rates = new LinkedHashMap<>();
+
+    /** The highest value of each series. */
+    private final Map<Sample, Double> series = new HashMap<>();
+
+    @Test
+    @Timeout(value = 50, unit = TimeUnit.MINUTES)
+    void eachKillAlertsOnce() throws IOException, InterruptedException {
+        NodeLab lab = new NodeLab("kills");
+        lab.run("cluster", Map.of("IMAGES", lab.packageProduct(), "TIMEOUT", "2700"));
+        judge(lab.out);
+    }
+
+    void judge(Path out) throws IOException {
+        for (String line : Files.readAllLines(out.resolve("scrapes"))) {
+            Exposition.parse(line.substring(line.indexOf(' ') + 1) + "\n")
+                    .forEach(each -> series.merge(new Sample(each.name(), each.labels(), 0), each.value(), Math::max));
+        }
+        Map<String, Set<String>> killed = new HashMap<>();
+        KILL.matcher(Files.readString(out.resolve("kernel")))
+                .results()
+                .forEach(kill -> killed.computeIfAbsent(kill.group(1).replace('_', '-'), uid -> new HashSet<>())
+                        .add(kill.group(2)));
+        Set<String> names = new HashSet<>();
+        for (String line : Files.readAllLines(out.resolve("pods"))) {
+            JsonNode pod = JsonMapper.shared().readTree(line);
+            names.add(pod.at("/metadata/name").asString());
+            judge(
+                    pod,
+                    killed.getOrDefault(pod.at("/metadata/uid").asString(), Set.of())
+                            .size());
+        }
+        alerts().filter(each -> !each.label("pod").isEmpty() && !names.contains(each.label("pod")))
+                .forEach(each -> faults.add("Wrong pod: " + each));
+
+        System.out.println("level and phase: kills, shown by a status, alerts that name the container");
+        rates.forEach((phase, counts) -> System.out.println(phase + ": " + Arrays.toString(counts)));
+        alerts().filter(each -> each.label("pod").isEmpty())
+                .forEach(each -> System.out.println(each.labels() + " " + series.get(each)));
+        assertTrue(rates.values().stream().mapToInt(counts -> counts[0]).sum() >= 60);
+        assertEquals("", String.join("\n", faults));
+    }
+
+    private Stream<Sample> alerts() {
+        return series.keySet().stream().filter(each -> each.label("alert").contains("oom"));
+    }
+
+    private void judge(JsonNode pod, int kills) {
+        String name = pod.at("/metadata/name").asString();
+        List<Sample> alerts =
+                alerts().filter(each -> each.label("pod").equals(name)).toList();
+        double counted = series.entrySet().stream()
+                .filter(each -> each.getKey().name().endsWith("_total")
+                        && each.getKey().label("pod").equals(name))
+                .mapToDouble(Map.Entry::getValue)
+                .sum();
+        if (counted > kills || alerts.stream().mapToDouble(series::get).sum() > kills) {
+            faults.add(name + " had " + kills + " kills, but " + counted + " were counted, with the alerts " + alerts);
+        }
+        alerts.stream()
+                .filter(each -> !isRight(each, pod))
+                .forEach(each -> faults.add("Wrong container or limit: " + each));
+        boolean isDeleted = name.endsWith("-deleted");
+        if (alerts.size() < kills && !(isDeleted && mayBeUnnamed(name))) {
+            faults.add(name + " had " + kills + " kills, but only the alerts " + alerts);
+        }
+        int[] counts =
+                rates.computeIfAbsent(name.replaceFirst("-\\w+$", "").replace("later", "running"), phase -> new int[3]);
+        counts[0] += kills;
+        counts[1] +=
+                isDeleted ? 0 : Collections.frequency(pod.path("status").findValuesAsString("reason"), "OOMKilled");
+        counts[2] += (int) alerts.stream()
+                .filter(each -> !each.label("container").isEmpty())
+                .count();
+    }
+
+    /** Nothing is left of a pod that is deleted during an upgrade at the level standard. Otherwise the node gets the alert. */
+    private boolean mayBeUnnamed(String name) {
+        return name.startsWith("standard-upgrade")
+                || (name.matches(".*-(upgrade|sigkill)-.*")
+                        && alerts().anyMatch(each -> each.label("alert").equals("oom_in_unknown_pod")));
+    }
+
+    /** A missing label is not wrong. */
+    private static boolean isRight(Sample alert, JsonNode pod) {
+        String container = alert.label("container");
+        JsonNode own = Stream.of("/spec/containers", "/spec/initContainers")
+                .flatMap(list -> pod.at(list).valueStream())
+                .filter(each -> each.path("name").asString().equals(container))
+                .findFirst()
+                .orElse(pod.path("spec"));
+        String limit = own.at("/resources/limits/memory")
+                .asString(pod.at("/spec/resources/limits/memory").asString(""));
+        return (container.isEmpty() || container.startsWith("victim"))
+                && List.of("", limit).contains(alert.label("limit"));
+    }
+}
