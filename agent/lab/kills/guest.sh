@@ -10,7 +10,7 @@ cd "$share/../../../.." # the repository
 . agent/lab/cluster/api.sh
 
 allocate='dd if=/dev/zero of=/dev/null bs=96M count=1'
-once='mkdir /tmp/$HOSTNAME.NAME && sleep 3 && '"$allocate"
+once="mkdir /tmp/NAME && sleep 3 && $allocate"
 
 container() { # NAME LIMIT SCRIPT [FIELDS]
   echo "{name: $1, image: 'lab/box:1', command: [sh, -c, '${3//NAME/$1}'], resources: {limits: {${2:+memory: $2}}},

@@ -5,7 +5,7 @@ import { build } from 'esbuild';
 const out = process.argv[2];
 
 await build({
-  entryPoints: ['page.jsx'],
+  entryPoints: ['page.jsx', 'variables.cjs'],
   outdir: out,
   bundle: true,
   jsx: 'automatic',

@@ -120,6 +120,54 @@ class GrafanaLiveTest {
     }
 
     @Test
+    void aDashboardOpensWithTheDefaultDataSource() throws Exception {
+        for (Dashboard dashboard : Dashboard.all()) {
+            assertEquals(
+                    "default",
+                    open(json(dashboard.uid()), "").at("/values/datasource").asString());
+        }
+        ObjectNode without = json("kubepods-cluster");
+        without.withObject("/templating/list/0").remove("current");
+        assertEquals("first-by-name", open(without, "").at("/values/datasource").asString());
+    }
+
+    /** The node's dashboard takes one node, and the pod's one namespace. Grafana would keep a value "All" from the address. */
+    @Test
+    void linksPassOnOnlyTheDataSourceAndTheCluster() throws Exception {
+        String chosen = "var-datasource=first-by-name&var-cluster=b";
+        for (Dashboard from : Dashboard.all()) {
+            JsonNode links = open(json(from.uid()), chosen + "&var-node=$__all&var-namespace=$__all")
+                    .path("links");
+            assertEquals(
+                    Dashboard.all().stream()
+                            .map(to -> "/d/" + to.uid() + "?" + chosen)
+                            .toList(),
+                    links.valueStream().map(JsonNode::asString).toList());
+            assertEquals(
+                    List.of("false"),
+                    json(from.uid()).path("links").findValuesAsString("includeVars").stream()
+                            .distinct()
+                            .toList());
+        }
+        assertEquals("a", open(json("kubepods-node"), chosen).at("/values/node").asString());
+        assertEquals(
+                "a", open(json("kubepods-pod"), chosen).at("/values/namespace").asString());
+        assertEquals(
+                "$__all",
+                open(json("kubepods-node"), "var-node=$__all")
+                        .at("/values/node")
+                        .asString());
+    }
+
+    private static JsonNode open(ObjectNode dashboard, String parameters) throws Exception {
+        browser.evaluate("openDashboard(" + dashboard + ", '" + parameters + "')");
+        browser.until("window.opened != null");
+        JsonNode opened = JSON.readTree(browser.evaluate("JSON.stringify(window.opened)"));
+        assertFalse(opened.has("error"), opened::toString);
+        return opened;
+    }
+
+    @Test
     void tablesHaveRoomForLongNamesAndACluster() throws Exception {
         List<String> faults = new ArrayList<>();
         for (Dashboard dashboard : Dashboard.all()) {
