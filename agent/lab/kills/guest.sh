@@ -20,7 +20,7 @@ pod() { # NAME SPEC
   await create lab/pods "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {hostNetwork: true, automountServiceAccountToken: false,
     terminationGracePeriodSeconds: 1, volumes: [{name: tmp, emptyDir: {}}, {name: memory, emptyDir: {medium: Memory, sizeLimit: 1Gi}}], $2}}" >/dev/null
 }
-has_kills() { pod_has "$1" "[.status | .containerStatuses[]?, .initContainerStatuses[]? | select(.state.terminated.exitCode // .lastState.terminated.exitCode | . != null and . != 0)] | length >= $2"; }
+has_kills() { pod_has "$1" "[.status | .containerStatuses[]?, .initContainerStatuses[]? | select(.restartCount > 0 or .state.terminated.exitCode > 0)] | length >= $2"; }
 save() { api "lab/pods/$1" | jq -c . >>"$out/pods"; }
 
 # Each container whose name starts with victim is killed once.

@@ -30,7 +30,7 @@ final class AlertHistory {
     /** Nothing is known about a longer time between two scrapes. */
     private static final Duration LONGEST_STEP = Duration.ofMinutes(5);
 
-    final Harm.Key key;
+    Harm.Key key;
     final Alert alert;
     private String podUid = "";
     private SpecLimits limits = SpecLimits.NONE;
@@ -83,6 +83,18 @@ final class AlertHistory {
         }
         // Only the first termination is still news after its pod is deleted.
         harm = found == null || (isPodDeleted && found.trigger().terminations() != 1) ? null : found;
+    }
+
+    /** Takes the harm's key if this alert is open, and has already counted one of the harm's terminations. */
+    boolean continueAs(Harm named) {
+        long counted =
+                named.times().stream().filter(time -> !time.isAfter(last)).count();
+        if (labels == null || counted == 0) {
+            return false;
+        }
+        key = named.key();
+        value = counted;
+        return true;
     }
 
     private void count(Instant time) {

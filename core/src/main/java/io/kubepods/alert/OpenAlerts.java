@@ -52,8 +52,11 @@ public final class OpenAlerts {
         harms.stream()
                 .filter(harm -> harm.course().isNews() || isOpen(harm.key()))
                 .forEach(harm -> found.merge(harm.key(), harm, Harm::merge));
-        found.forEach((key, harm) -> histories.computeIfAbsent(
-                key, unused -> new AlertHistory(key, harm.trigger().alert())));
+        found.forEach((key, harm) -> {
+            if (!histories.containsKey(key)) {
+                histories.put(key, historyFor(harm, found));
+            }
+        });
         histories.values().removeIf(history -> !update(history, found.get(history.key), now));
         openDue(now);
         List<OpenAlert> next = bounded();
@@ -62,6 +65,18 @@ public final class OpenAlerts {
             series = next;
         }
         return series;
+    }
+
+    /** The status can name a killed container after its alert has opened without that name. The alert then continues, so that it is not sent twice. */
+    private AlertHistory historyFor(Harm harm, Map<Harm.Key, Harm> found) {
+        Harm.Key key = harm.key();
+        Harm.Key ofPod = new Harm.Key(key.alert(), key.namespace(), key.pod(), "", true);
+        AlertHistory unnamed = key.countsTerminations() && !found.containsKey(ofPod) ? histories.get(ofPod) : null;
+        if (unnamed != null && unnamed.continueAs(harm)) {
+            histories.remove(ofPod);
+            return unnamed;
+        }
+        return new AlertHistory(key, harm.trigger().alert());
     }
 
     private boolean isOpen(Harm.Key key) {

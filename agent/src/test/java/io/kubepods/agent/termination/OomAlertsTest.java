@@ -14,6 +14,7 @@ import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.ServedCounters;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.report.reporter.IncidentReporter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,9 @@ class OomAlertsTest extends EndsNode {
     private static final String LIMITED = "containers: [{name: main, resources: {limits: {memory: 1Gi}}}]";
     private static final String JOB = "restartPolicy: Never, " + LIMITED;
     private static final String AT_ITS_LIMIT = "oom shop/p2/main oom_killed container_limit 1Gi";
+    private static final String TWO =
+            "containers: [{name: main, resources: {limits: {memory: 1Gi}}}, {name: cache, resources: {limits: {memory: 64Mi}}}]";
+    private static final String CACHE_AT_ITS_LIMIT = "oom shop/p2/cache oom_killed container_limit 64Mi";
 
     /** All label sets that were ever scraped. */
     private final Set<String> alerts = new TreeSet<>();
@@ -154,23 +158,64 @@ class OomAlertsTest extends EndsNode {
         assertEquals(Set.of(), alerts);
     }
 
-    @Test
-    void twoContainersThatAreKilledWithinASecondBothAlert() throws IOException {
-        String spec =
-                "containers: [{name: main, resources: {limits: {memory: 1Gi}}}, {name: cache, resources: {limits: {memory: 64Mi}}}]";
+    private void runTwoContainers() {
         run(2);
         node.add(uid(2), id(3));
         node.writeEvents(containerPath(2, 3));
         node.write(containerPath(2, 3), "memory.max", (64 << 20) + "\n");
-        pods.put(pod(2, "", spec, mains(running("main", 2), running("cache", 3))));
+        pods.put(pod(2, "", TWO, mains(running("main", 2), running("cache", 3))));
+    }
+
+    private void killBoth(int secondsUntilStatus) throws IOException {
+        runTwoContainers();
         scrapeFor(10);
         kill(containerPath(2, 2), 2);
         kill(containerPath(2, 3), 3);
-        scrapeFor(5);
-        pods.put(pod(2, "", spec, mains(ended("main", 2, 137, "OOMKilled"), ended("cache", 3, 137, "OOMKilled"))));
-        scrapeFor(60);
+        Pod killed = pod(2, "", TWO, mains(ended("main", 2, 137, "OOMKilled"), ended("cache", 3, 137, "OOMKilled")));
+        scrapeFor(secondsUntilStatus);
+        pods.put(killed);
+        scrapeFor(200);
+    }
 
-        assertEquals(Set.of(AT_ITS_LIMIT, "oom shop/p2/cache oom_killed container_limit 64Mi"), alerts);
+    @Test
+    void twoContainersThatAreKilledWithinASecondBothAlert() throws IOException {
+        killBoth(5);
+
+        assertEquals(Set.of(AT_ITS_LIMIT, CACHE_AT_ITS_LIMIT), alerts);
+    }
+
+    @Test
+    void aStatusThatComesAfterTheAlertDoesNotRepeatIt() throws IOException {
+        killBoth(40);
+
+        assertTrue(alerts.remove("oom shop/p2/ oom_killed container_limit"), alerts::toString);
+        assertEquals(1, alerts.size(), alerts::toString);
+    }
+
+    @Test
+    void aKillThatTheKernelLogHasLostIsNotGivenToAnotherContainer() throws IOException {
+        Files.writeString(node.kmsg, "6,1,1000,-;booted\n");
+        restartAgent();
+        agent.stop();
+        node.clock.advanceSeconds(5);
+        runTwoContainers();
+        kill(containerPath(2, 3), 3);
+        kill(containerPath(2, 2), 2);
+        logKillOfMain(containerPath(2, 2));
+        pods.put(pod(2, "", TWO, mains(ended("main", 2, 137, "OOMKilled"), ended("cache", 3, 137, "Error"))));
+        startAfterDowntime();
+
+        assertEquals(Set.of(AT_ITS_LIMIT, CACHE_AT_ITS_LIMIT), alerts);
+    }
+
+    private void logKillOfMain(String cgroupAtLimit) throws IOException {
+        String report = """
+                4,10,%1$d,-;dd invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=999
+                6,11,%1$d,-;memory: usage 1048576kB, limit 1048576kB, failcnt 18
+                6,12,%1$d,-;oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),oom_memcg=/%2$s,task_memcg=/%3$s,task=dd,pid=77,uid=0
+                3,13,%1$d,-;Memory cgroup out of memory: Killed process 77 (dd) total-vm:1100000kB, anon-rss:1048000kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:64kB oom_score_adj:999
+                """.formatted(nanos() / 1_000, cgroupAtLimit, containerPath(2, 2));
+        Files.writeString(node.kmsg, report, StandardOpenOption.APPEND);
     }
 
     /** The sandbox is charged to the pod too, so the kernel names the pod's cgroup. */
@@ -180,13 +225,7 @@ class OomAlertsTest extends EndsNode {
         Files.writeString(node.kmsg, "6,1,1000,-;booted\n");
         restartAgent();
         runShortJobWithoutAgent();
-        String report = """
-                4,10,%1$d,-;dd invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=999
-                6,11,%1$d,-;memory: usage 1048576kB, limit 1048576kB, failcnt 18
-                6,12,%1$d,-;oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),oom_memcg=/%2$s,task_memcg=/%3$s,task=dd,pid=77,uid=0
-                3,13,%1$d,-;Memory cgroup out of memory: Killed process 77 (dd) total-vm:1100000kB, anon-rss:1048000kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:64kB oom_score_adj:999
-                """.formatted(nanos() / 1_000, podPath(2), containerPath(2, 2));
-        Files.writeString(node.kmsg, report, StandardOpenOption.APPEND);
+        logKillOfMain(podPath(2));
         pods = isDeleted ? new ApiPods(this::nanos) : pods;
         if (!isDeleted) {
             pods.put(pod(2, "", JOB, "phase: Failed, " + exit(2, 137, "OOMKilled")));

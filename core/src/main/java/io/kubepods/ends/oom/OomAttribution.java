@@ -134,7 +134,7 @@ final class OomAttribution {
         CgroupOomCounters only = null;
         int found = 0;
         for (CgroupOomCounters child : parent.children) {
-            if (child.isRemoved && !child.isSandbox()) {
+            if (child.isRemoved && !child.isSandbox() && !hasEndInLog(child)) {
                 boolean isSame =
                         only == null || (!only.name().isEmpty() && only.name().equals(child.name()));
                 only = child;
@@ -151,5 +151,14 @@ final class OomAttribution {
             unknown.named = pod.info().onlyContainer();
         }
         return unknown;
+    }
+
+    /** A group kill ends a container, so kills that the log has lost were in another one. */
+    private boolean hasEndInLog(CgroupOomCounters child) {
+        return child.pod != null
+                && !child.isParent()
+                && child.groupKills.now > 0
+                && history.reports(child.pod.uid).stream()
+                        .anyMatch(report -> report.containerId().equals(child.containerId()));
     }
 }

@@ -170,7 +170,7 @@ public final class OomHistory {
     }
 
     /** The time between the saved state and this agent's start; {@link Long#MAX_VALUE} if the state does not say. */
-    long downtimeNanos() {
+    public long downtimeNanos() {
         return downtimeNanos;
     }
 

@@ -38,13 +38,18 @@ public final class Causes {
         };
     }
 
-    /** For a kill in no known container, as in gVisor's sandbox: true if it can have ended this one. */
-    static boolean canHaveEnded(OomIncident oom, String name, ContainerExit exit, Instant time) {
+    /**
+     * For a kill in no known container, as in gVisor's sandbox: true if it can have ended this one.
+     *
+     * @param late the most by which the kill's time may be too late
+     */
+    static boolean canHaveEnded(OomIncident oom, String name, ContainerExit exit, Instant time, Duration late) {
         return OomKills.mayBeOom(exit)
                 && (oom.container().isEmpty()
                         || !oom.hasName()
                         || oom.container().equals(name))
-                && Duration.between(oom.time(), time).abs().compareTo(OOM_TO_EXIT) <= 0;
+                && !oom.time().isBefore(time.minus(OOM_TO_EXIT))
+                && !oom.time().isAfter(time.plus(OOM_TO_EXIT).plus(late));
     }
 
     /**

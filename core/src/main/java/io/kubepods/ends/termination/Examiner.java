@@ -93,8 +93,8 @@ final class Examiner {
             return false;
         }
         OomKills kills = new OomKills(ooms, exit.pod, exit.id, exit.container.name(), status, time);
-        Optional<OomIncident> incident = kills.lastIncident(id -> isKnown(exit, id));
         boolean wasWatched = clock.wasRunning(time);
+        Optional<OomIncident> incident = kills.lastIncident(id -> isKnown(exit, id), wasWatched);
         OomIncident oom = incident.orElseGet(
                 () -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
         boolean isOom =

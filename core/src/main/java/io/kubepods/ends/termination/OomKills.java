@@ -4,6 +4,7 @@ import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the OOM kills that can have ended one instance of a container. */
 record OomKills(OomHistory history, Pod pod, String id, String name, ContainerExit exit, Instant time) {
-    /** @param isKnown true for the id of any container of the pod, unlike that of a sandbox */
-    Optional<OomIncident> lastIncident(Predicate<String> isKnown) {
+    /** An end that is older may have another cause than the kill, whose time is not known. */
+    private static final Duration LATEST = Duration.ofHours(1);
+
+    /**
+     * @param isKnown true for the id of any container of the pod, unlike that of a sandbox
+     * @param wasWatched false if no agent ran at this end. Without the kernel log, its kill then has the time of the next agent's start
+     */
+    Optional<OomIncident> lastIncident(Predicate<String> isKnown, boolean wasWatched) {
+        Duration late = Duration.ofNanos(wasWatched ? 0 : Math.min(history.downtimeNanos(), LATEST.toNanos()));
         List<OomIncident> ofPod = history.incidents().stream()
                 .filter(each -> each.podUid().equals(pod.uid()))
                 .toList();
@@ -22,7 +30,7 @@ record OomKills(OomHistory history, Pod pod, String id, String name, ContainerEx
                         ofPod.stream().filter(each -> each.containerId().equals(id)),
                         ofPod.stream()
                                 .filter(each -> !isKnown.test(each.containerId())
-                                        && Causes.canHaveEnded(each, name, exit, time)))
+                                        && Causes.canHaveEnded(each, name, exit, time, late)))
                 .findFirst();
     }
 
