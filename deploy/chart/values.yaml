@@ -73,7 +73,7 @@ heap: ""
 priorityClassName: system-node-critical
 resourceQuota:
   # Create a quota for critical pods. GKE refuses them outside kube-system without one. It does no harm elsewhere.
-  create: true
+  create: false
   # Number of critical pods in the namespace, at least one for each node.
   pods: 10000
 # Tolerates every taint, because metrics are needed most on nodes that are drained, full or not ready.
