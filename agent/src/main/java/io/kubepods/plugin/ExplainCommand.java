@@ -14,6 +14,7 @@ import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.fix.EntryFixes;
 import io.kubepods.plugin.fix.FixCollector;
 import io.kubepods.plugin.print.ExplanationText;
 import io.kubepods.plugin.print.OverviewText;
@@ -90,7 +91,9 @@ record ExplainCommand(
                         selection.node(),
                         snapshot,
                         Incidents.of(collector.collect(selection, since), since).map(this::printable));
-        Overview report = Overview.of(snapshot, selection, node).map(this::printable);
+        Overview report = new EntryFixes(collector, logs())
+                .addTo(Overview.of(snapshot, selection, node))
+                .map(this::printable);
         OverviewText text = new OverviewText(
                 output.terminal,
                 output.destination(),

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +82,7 @@ class OverviewCommandTest {
             search | selector: {app: search}, ports: [{port: 80}]                      | probably has the wrong targetPort 80
             search | selector: {app: search}, ports: [{port: 80, targetPort: web}]     | search has the wrong targetPort web
             search | selector: {app: search}, ports: [{port: 8080, protocol: UDP}]     | has the protocol UDP
+            search | selector: {app: search}, ports: [{port: 80, targetPort: http, protocol: SCTP}] | port http has TCP
             """)
     void aServiceIsComparedWithItsPods(String name, String spec, String words) {
         addPod("search-0", READY);
@@ -99,8 +101,14 @@ class OverviewCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"80, No problem found", "8080, search has the wrong targetPort 80"})
-    void theSocketsProveAPort(int listening, String words) throws IOException {
+    @CsvSource(delimiter = '|', textBlock = """
+            *:80                | No problem found
+            *:8080              | search has the wrong targetPort 80
+            127.0.0.1:80        | cannot reach port 80, which is open only inside its pods
+            127.0.0.1:80 *:8080 | cannot reach port 80
+            127.0.0.1:80 *:4143 | No problem found
+            """)
+    void theSocketsProveAPort(String listening, String words) throws IOException {
         addPod("search-0", READY);
         addService("search", "selector: {app: search}, ports: [{port: 80}]");
         cluster.addAgent(
@@ -109,9 +117,51 @@ class OverviewCommandTest {
                         "/api/v1/node",
                         "{time: '" + endedAt + "', memory: {}}",
                         "/api/v1/explain",
-                        "{namespace: shop, pod: search-0, uid: u, resize: none, qos: {}, listening: ['*:" + listening
-                                + "']}"));
+                        "{namespace: shop, pod: search-0, uid: u, resize: none, qos: {}, listening: ['"
+                                + listening.replace(" ", "', '") + "']}"));
         cluster.run("explain").exits(0).has(words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServiceMayPublishUnreadyPods(boolean publishes) {
+        addPod("front-0", crashed("exitCode: 1"));
+        addPod("cache-0", "containerStatuses: [{name: app, ready: false, state: {running: {}}}]");
+        addService("cache", "selector: {app: cache}, publishNotReadyAddresses: " + publishes);
+        cluster.logs = query -> endedAt + " FATAL cannot connect to cache\n";
+
+        assertEquals(
+                !publishes,
+                cluster.run("explain front --no-agents").exits(0).out().contains("It needs the Service cache"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            annotations: {meta.helm.sh/release-name: shop}            | Helm 4 then needs --force-conflicts for later upgrades and rollbacks.
+            OWNER, labels: {argocd.argoproj.io/instance: shop}        | Make this change in the Cache main, which controls the workload. That object probably comes from the Argo CD application shop
+            OWNER, annotations: {meta.helm.sh/release-name: platform} | That object probably comes from the Helm release platform
+            OWNER, annotations: {meta.helm.sh/release-name: main}     | If Helm or a GitOps tool manages that object
+            """)
+    void eachEntryHasItsWholeFix(String metadata, String words) {
+        String spec = "containers: [{name: app, resources: {limits: {memory: 64Mi}}}]";
+        for (int i = 0; i < 10; i++) {
+            cluster.addPod("app" + i, "app" + i + "-0", "oak", spec)
+                    .set(
+                            "status",
+                            YAMLMapper.shared()
+                                    .readTree("{phase: Running, " + crashed("exitCode: 137, reason: OOMKilled") + "}"));
+            cluster.add(
+                    "{kind: Deployment, metadata: {namespace: shop, name: app%d, %s}, spec: {template: {spec: {%s}}}}"
+                            .formatted(
+                                    i,
+                                    metadata.replace(
+                                            "OWNER", "ownerReferences: [{kind: Cache, name: main, controller: true}]"),
+                                    spec));
+        }
+
+        String text = cluster.run("explain --no-agents").exits(0).out().replaceAll("\\s+", " ");
+
+        assertEquals(10, text.split(Pattern.quote(words), -1).length - 1, text);
     }
 
     @ParameterizedTest

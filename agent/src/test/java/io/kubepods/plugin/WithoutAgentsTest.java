@@ -100,7 +100,7 @@ class WithoutAgentsTest {
         cluster.addDeployment("api", spec);
         cluster.addPod("api", "api-0", "oak", spec).set("status", killed.get("status"));
         answer("explain api-0 --no-agents")
-                .has("Unless the whole node.* from 100Mi to 2\\d\\dMi")
+                .has("Raise limits.memory from 100Mi to 2\\d\\dMi.* does not help if")
                 .has("kubectl set resources deploy/api .*--limits=memory=2\\d\\dMi");
     }
 

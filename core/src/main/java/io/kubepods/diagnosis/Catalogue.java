@@ -140,6 +140,13 @@ public final class Catalogue {
         return check != null && kind(check).traits().contains(trait);
     }
 
+    /** True if a pod with the first problem can be at fault for the second one, which another pod of its node has. */
+    public static boolean isCulprit(Problem culprit, Problem victim) {
+        Check cause = find(culprit.id());
+        Check effect = find(victim.id());
+        return cause != null && effect != null && cause.getClass().equals(effect.culprit());
+    }
+
     public static List<Trigger> triggers(String id) {
         Check check = find(id);
         return check == null ? List.of() : kind(check).triggers();

@@ -17,13 +17,16 @@ import java.util.stream.Stream;
  * @param problems the worst first, without those that another one explains
  * @param notes hints and old ends, which are no trouble
  * @param notChecked what could not be checked, with the reason in parentheses
+ * @param hasFailure true if a check has failed because of a bug
  */
-public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String> notChecked) {
+public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String> notChecked, boolean hasFailure) {
     private static final Comparator<Problem> WORST_FIRST = Comparator.comparingInt(Problem::severity)
             .thenComparing(Problem::time, Comparator.nullsLast(Comparator.naturalOrder()))
             .reversed();
 
-    private static final String FAILURE = "please report this bug: ";
+    public Diagnosis(List<Problem> problems, List<Problem> notes, List<String> notChecked) {
+        this(problems, notes, notChecked, false);
+    }
 
     public static boolean isSuspected(Problem problem) {
         return problem.hasSuspicion() && problem.has(Trait.MAY_BE_UNPROVEN);
@@ -41,10 +44,11 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
     public static Diagnosis of(List<Facts> current, List<Problem> ends, Consumer<RuntimeException> onFailure) {
         List<Problem> found = new ArrayList<>(ends);
         Set<String> notChecked = new LinkedHashSet<>();
+        List<RuntimeException> bugs = new ArrayList<>();
         for (Facts facts : current) {
             for (Check check : Catalogue.CHECKS) {
                 Check.Kind kind = Catalogue.kind(check);
-                Check.Result result = applies(kind.scope(), facts) ? run(check, facts, onFailure) : Check.Result.FINE;
+                Check.Result result = applies(kind.scope(), facts) ? run(check, facts, bugs::add) : Check.Result.FINE;
                 Problem problem = result.problem();
                 if (problem != null) {
                     Problem named = problem.toBuilder()
@@ -60,7 +64,9 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                 }
             }
         }
-        return ordered(found, notChecked);
+        bugs.forEach(onFailure);
+        Diagnosis all = ordered(found, notChecked);
+        return new Diagnosis(all.problems, all.notes, all.notChecked, !bugs.isEmpty());
     }
 
     /** A check with a bug costs only its own verdict. */
@@ -75,11 +81,20 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
 
     /** Returns the entry under "Not checked". */
     public static String failure(String check, RuntimeException bug) {
-        return check + " (" + FAILURE + bug.getClass().getSimpleName() + ")";
+        return check + " (please report this bug: " + bug.getClass().getSimpleName() + ")";
     }
 
-    public boolean hasFailure() {
-        return notChecked.stream().anyMatch(each -> each.contains(FAILURE));
+    /** Adds the entries of checks that have failed because of a bug. */
+    public Diagnosis withFailures(Collection<String> entries) {
+        return entries.isEmpty()
+                ? this
+                : new Diagnosis(
+                        problems,
+                        notes,
+                        Stream.concat(notChecked.stream(), entries.stream())
+                                .distinct()
+                                .toList(),
+                        true);
     }
 
     private static boolean applies(Check.Scope scope, Facts facts) {
@@ -152,7 +167,8 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                 problems.stream().filter(concerns).toList(),
                 notes.stream().filter(concerns).toList(),
                 Stream.concat(notChecked.stream(), Stream.of("other containers (only " + container + " was asked for)"))
-                        .toList());
+                        .toList(),
+                hasFailure);
     }
 
     /** What an answer begins with: the problems, and then the risks that cannot be judged yet. */
@@ -170,7 +186,8 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         return new Diagnosis(
                 problems,
                 notes.stream().filter(each -> !each.has(Trait.OF_STYLE)).toList(),
-                notChecked);
+                notChecked,
+                hasFailure);
     }
 
     /** The severity of the worst problem; 0 if there is none. */
@@ -182,6 +199,6 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
     public Diagnosis map(UnaryOperator<Problem> change) {
         return problems.isEmpty()
                 ? this
-                : new Diagnosis(problems.stream().map(change).toList(), notes, notChecked);
+                : new Diagnosis(problems.stream().map(change).toList(), notes, notChecked, hasFailure);
     }
 }

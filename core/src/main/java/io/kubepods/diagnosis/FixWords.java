@@ -27,7 +27,7 @@ public final class FixWords {
         } else if (step instanceof Step.Change change) {
             return change.text();
         } else if (step instanceof Raise raise) {
-            return raise.lead() + " " + values(raise) + raise.rest();
+            return lead(raise.when()) + " " + values(raise) + ".";
         } else if (step instanceof Step.Undo undo) {
             return undo.isHealthy()
                     ? "Go back to revision " + undo.revision() + " with the command below. Before the next rollout:"
@@ -38,6 +38,16 @@ public final class FixWords {
             return revert.text();
         }
         return ((Step.SetStrategy) step).text();
+    }
+
+    /** The words before the setting. Released plugins find the step only if they end with "raise". */
+    public static String lead(Raise.When when) {
+        return switch (when) {
+            case NOW -> "Raise";
+            case TO_GAIN_TIME -> "To gain time, raise";
+            case IF_NOT_ENOUGH -> "If that is not enough, raise";
+            case IF_NEEDED -> "If it needs that much, raise";
+        };
     }
 
     private static String values(Raise raise) {

@@ -7,7 +7,7 @@ import io.kubepods.measure.needs.Resource;
 
 /** The words for steady growth, before a kill and after it. */
 public final class GrowthWords {
-    public static final Raise GAIN_TIME = Raise.limit(Resource.MEMORY).between("To gain time, raise", ".");
+    public static final Raise GAIN_TIME = Raise.limit(Resource.MEMORY).when(Raise.When.TO_GAIN_TIME);
 
     public static final String UNCLEAR = "It may stop by itself. It is too early to tell, so nobody is alerted.";
 

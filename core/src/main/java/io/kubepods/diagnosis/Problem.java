@@ -2,9 +2,11 @@ package io.kubepods.diagnosis;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param containerId the instance that ended; null for other problems
  * @param title a few words without the container's name and the time: "throttled by its CPU limit of 200m"
  * @param evidence sentences with the facts
+ * @param quoted the sources of the {@link Quote}s in the evidence
  * @param suspicion a sentence with the likely cause; null if the facts prove the cause
  * @param steps the fix
  * @param fixedBy {@link #OWNER} or {@link #OPERATOR}
@@ -38,6 +41,7 @@ public record Problem(
         @Nullable String containerId,
         String title,
         List<String> evidence,
+        Set<String> quoted,
         @Nullable String suspicion,
         Cause cause,
         List<Step> steps,
@@ -80,11 +84,6 @@ public record Problem(
 
     public boolean hasSuspicion() {
         return suspicion != null;
-    }
-
-    /** Keeps a second check from quoting the same Event. */
-    public boolean hasEvidence(String sentence) {
-        return evidence.contains(sentence);
     }
 
     /** The sentences that say what to do. */
@@ -162,8 +161,7 @@ public record Problem(
                 .log(log)
                 .commands(commands)
                 .lookups(lookups);
-        evidence.forEach(copy::evidence);
-        return copy;
+        return copy.evidenceOf(this);
     }
 
     public static final class Builder {
@@ -173,6 +171,7 @@ public record Problem(
         private @Nullable String containerId;
         private String title = "";
         private final List<String> evidence = new ArrayList<>();
+        private final Set<String> quoted = new HashSet<>();
         private @Nullable String suspicion;
         private Cause cause = Cause.UNKNOWN;
         private List<Step> steps = List.of();
@@ -229,11 +228,13 @@ public record Problem(
 
         public Builder withoutEvidence() {
             evidence.clear();
+            quoted.clear();
             return this;
         }
 
         public Builder evidenceOf(Problem other) {
             evidence.addAll(other.evidence);
+            quoted.addAll(other.quoted);
             return this;
         }
 
@@ -248,6 +249,13 @@ public record Problem(
                 evidence.add(sentence);
             }
             return this;
+        }
+
+        public Builder evidence(Quote quote) {
+            if (!quote.equals(Quote.NONE)) {
+                quoted.add(quote.source());
+            }
+            return evidence(quote.sentence());
         }
 
         public Builder suspicion(@Nullable String value) {
@@ -358,6 +366,7 @@ public record Problem(
                     containerId,
                     title,
                     List.copyOf(evidence),
+                    Set.copyOf(quoted),
                     suspicion,
                     cause,
                     steps,

@@ -4,18 +4,28 @@ import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.PodMemoryLimit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A step that asks for more CPU or memory. A check rarely gives it a value, because that depends on the advice for the whole pod. {@link RaiseValues}
  * adds one, and the plugin fits it to the workload.
  *
  * @param setting such as {@code limits.cpu} or {@code spec.resources.limits.cpu}
- * @param lead the words before the setting. Released plugins find the step only if they end with "raise"
- * @param rest the words after it
  * @param edits that of the setting, and those that must rise with it; empty while no value is known
  */
-public record Raise(String setting, String lead, String rest, List<Edit> edits, Source source) implements Step {
+public record Raise(String setting, When when, List<Edit> edits, Source source) implements Step {
     private static final String OF_POD = "spec.resources.";
+
+    /** How the step relates to the steps before it. */
+    public enum When {
+        NOW,
+        /** It only delays the harm. */
+        TO_GAIN_TIME,
+        /** After the step before it has not helped. */
+        IF_NOT_ENOUGH,
+        /** Instead of the step before it, which reduces the use. */
+        IF_NEEDED
+    }
 
     /** Where its values come from. */
     public enum Source {
@@ -27,7 +37,7 @@ public record Raise(String setting, String lead, String rest, List<Edit> edits, 
     }
 
     public static Raise of(String setting) {
-        return new Raise(setting, "Raise", ".", List.of(), Source.NONE);
+        return new Raise(setting, When.NOW, List.of(), Source.NONE);
     }
 
     public static Raise limit(Resource resource) {
@@ -42,22 +52,22 @@ public record Raise(String setting, String lead, String rest, List<Edit> edits, 
         return of(OF_POD + resource.limitName);
     }
 
-    /** A limit that is the sum of the containers' has no field of its own. */
-    public static Step podMemory(PodMemoryLimit limit, String lead, String rest) {
+    /** A limit that is the sum of the containers' has no field of its own, so it gets only advice. */
+    public static Step podMemory(PodMemoryLimit limit, When when) {
         return limit == PodMemoryLimit.POD_LEVEL
-                ? podLimit(Resource.MEMORY).between(lead, rest)
-                : new Advice(lead + " " + limit.setting() + rest);
+                ? podLimit(Resource.MEMORY).when(when)
+                : new Advice(FixWords.lead(when) + " " + limit.setting() + ".");
     }
 
-    public Raise between(String newLead, String newRest) {
-        return new Raise(setting, newLead, newRest, edits, source);
+    public Raise when(When value) {
+        return new Raise(setting, value, edits, source);
     }
 
     public Raise with(List<Edit> values, Source from) {
         List<Edit> ordered = values.stream()
                 .sorted(Comparator.comparing(each -> !each.field().equals(setting)))
                 .toList();
-        return new Raise(setting, lead, rest, ordered, from);
+        return new Raise(setting, when, ordered, from);
     }
 
     public Resource resource() {
@@ -66,6 +76,13 @@ public record Raise(String setting, String lead, String rest, List<Edit> edits, 
 
     public boolean isOfPod() {
         return setting.startsWith(OF_POD);
+    }
+
+    /** The new value of the container's limit; empty if the step raises something else, or has no value. */
+    public Optional<Edit> ownLimit() {
+        return edits.stream()
+                .filter(each -> each.field().equals(resource().limitName))
+                .findFirst();
     }
 
     public boolean isAmong(List<Edit> others) {

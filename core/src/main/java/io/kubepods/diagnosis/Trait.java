@@ -8,6 +8,10 @@ public enum Trait {
     STEADY_THROTTLING,
     /** The node is short of something, so a higher request helps, but a higher limit does not. */
     OF_NODE,
+    /** Its cause is on the node, so it is one entry for all pods there. */
+    SHARED_BY_NODE,
+    /** The pod takes so much of something that other pods of its node lack it. */
+    HARMS_NODE,
     /** It needs the counters of the pod's network. */
     OF_NETWORK,
     /** It needs only the pod's spec. */

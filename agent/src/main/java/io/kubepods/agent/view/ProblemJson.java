@@ -14,6 +14,7 @@ import io.kubepods.model.Code;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,11 +64,7 @@ record ProblemJson(
         static StepJson of(Step step) {
             String text = FixWords.of(step);
             if (step instanceof Raise raise) {
-                return new StepJson(
-                        "raise",
-                        text,
-                        raise.edits(),
-                        new RaiseJson(raise.setting(), raise.lead(), raise.rest(), Code.of(raise.source())));
+                return new StepJson("raise", text, raise.edits(), RaiseJson.of(raise));
             }
             if (step instanceof Step.Change change) {
                 return new StepJson("change", text, change.edits(), null);
@@ -75,20 +72,38 @@ record ProblemJson(
             return new StepJson(step instanceof Step.Action ? "action" : "advice", text, List.of(), null);
         }
 
-        Step toStep() {
+        List<Step> toSteps() {
             if (raise != null) {
-                return new Raise(
-                        raise.setting,
-                        raise.lead,
-                        raise.rest,
-                        edits,
-                        raise.source.in(Raise.Source.class).orElse(Raise.Source.NONE));
+                return raise.toSteps(edits);
             }
-            return kind.equals("change") ? new Step.Change(text, edits) : new Step.Advice(text);
+            return List.of(kind.equals("change") ? new Step.Change(text, edits) : new Step.Advice(text));
         }
     }
 
-    record RaiseJson(String setting, String lead, String rest, Code<Raise.Source> source) {}
+    /**
+     * @param lead the words before the setting, for the plugin of the commit 40012ceb
+     * @param rest the words after the setting, for the same plugin
+     * @param when null only from an agent of that commit
+     */
+    record RaiseJson(
+            String setting,
+            String lead,
+            String rest,
+            Code<Raise.Source> source,
+            @Nullable Code<Raise.When> when) {
+        static RaiseJson of(Raise raise) {
+            return new RaiseJson(
+                    raise.setting(), FixWords.lead(raise.when()), ".", Code.of(raise.source()), Code.of(raise.when()));
+        }
+
+        List<Step> toSteps(List<Edit> edits) {
+            Raise raise =
+                    Raise.of(setting).with(edits, source.in(Raise.Source.class).orElse(Raise.Source.NONE));
+            return when == null
+                    ? ReleasedSentences.steps(lead, raise, rest)
+                    : List.of(raise.when(when.in(Raise.When.class).orElse(Raise.When.NOW)));
+        }
+    }
 
     static ProblemJson of(Problem problem, boolean withLog) {
         return new ProblemJson(
@@ -126,9 +141,10 @@ record ProblemJson(
                 containerId,
                 title,
                 evidence,
+                Set.of(),
                 suspicion,
                 cause == null ? Cause.UNKNOWN : cause.toCause(),
-                steps.stream().map(StepJson::toStep).toList(),
+                steps.stream().flatMap(step -> step.toSteps().stream()).toList(),
                 fixedBy,
                 resource,
                 chart,

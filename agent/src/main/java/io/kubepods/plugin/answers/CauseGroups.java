@@ -1,8 +1,10 @@
 package io.kubepods.plugin.answers;
 
+import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.answers.Symptoms.Symptom;
 import io.kubepods.plugin.check.service.Backend;
 import io.kubepods.plugin.check.service.Services;
@@ -22,18 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts the symptoms with one cause into one entry. */
 final class CauseGroups {
-    /** The ids of what pods suffer from on a saturated node, and the id that the pod at fault gets. */
-    private static final Map<String, String> CULPRITS = Map.of(
-            "cpu_contention", "cpu_hog",
-            "node_memory_short", "memory_hog",
-            "node_oom_killed", "memory_hog",
-            "oom_handler_killed", "memory_hog",
-            "node_disk_short", "fills_node_disk",
-            "io_wait", "disk_hog");
-
-    /** These concern a node, but no pod is known to be at fault. */
-    private static final Set<String> OF_NODE = Set.of("cpu_stolen", "evicted", "drained", "stopped");
-
     private static final Comparator<Symptom> WORST_FIRST = Comparator.comparing(
                     (Symptom each) -> each.problem().log().isEmpty())
             .thenComparing(each -> -each.problem().severity());
@@ -50,16 +40,14 @@ final class CauseGroups {
         this.services = services;
         List<Symptom> ordered = symptoms.stream().sorted(WORST_FIRST).toList();
         byWorkload = ordered.stream().collect(Collectors.groupingBy(Symptom::workload));
-        culprits = ordered.stream().filter(each -> harmsNode(each.problem())).toList();
+        culprits = ordered.stream()
+                .filter(each -> each.problem().has(Trait.HARMS_NODE))
+                .toList();
         for (Symptom symptom : ordered) {
             Symptom root = root(symptom);
             groups.computeIfAbsent(key(root), key -> new ArrayList<>(List.of(root)))
                     .add(symptom);
         }
-    }
-
-    static boolean harmsNode(Problem problem) {
-        return CULPRITS.containsValue(problem.id());
     }
 
     /** An outage comes first, and then what harms more workloads. */
@@ -122,10 +110,9 @@ final class CauseGroups {
                     .flatMap(this::symptomsOf)
                     .findFirst();
         }
-        if (CULPRITS.containsKey(problem.id())) {
+        if (problem.has(Trait.SHARED_BY_NODE)) {
             return culprits.stream()
-                    .filter(each -> each.node().equals(symptom.node())
-                            && each.problem().id().equals(CULPRITS.get(problem.id())))
+                    .filter(each -> each.node().equals(symptom.node()) && Catalogue.isCulprit(each.problem(), problem))
                     .findFirst();
         }
         // Only a few logs are read. The other replicas probably have the same cause.
@@ -146,8 +133,7 @@ final class CauseGroups {
         if (cause.object() != null) {
             return new Key(cause.object(), "", "");
         }
-        boolean isOfNode = (CULPRITS.containsKey(problem.id()) || OF_NODE.contains(problem.id()))
-                && !cause.is(Cause.Kind.OWN_STORAGE_LIMIT);
+        boolean isOfNode = problem.has(Trait.SHARED_BY_NODE) && !cause.is(Cause.Kind.OWN_STORAGE_LIMIT);
         if (isOfNode && !root.node().isEmpty()) {
             return new Key(ObjectRef.node(root.node()), problem.id(), "");
         }

@@ -43,7 +43,11 @@ public record Overview(
             Problem problem,
             boolean isOutage,
             int pods,
-            List<ObjectRef> affected) {}
+            List<ObjectRef> affected) {
+        public Entry with(Problem other) {
+            return new Entry(subject, example, other, isOutage, pods, affected);
+        }
+    }
 
     public static Overview of(Snapshot snapshot, Selection selection, @Nullable NodeSummary node) {
         Verdicts verdicts = Judge.judge(snapshot);
@@ -69,15 +73,12 @@ public record Overview(
     }
 
     public Overview map(UnaryOperator<Problem> change) {
-        List<Entry> changed = causes.stream()
-                .map(each -> new Entry(
-                        each.subject,
-                        each.example,
-                        change.apply(each.problem),
-                        each.isOutage,
-                        each.pods,
-                        each.affected))
-                .toList();
-        return new Overview(time, coverage, pods, recovered, changed, notChecked, node);
+        return with(causes.stream()
+                .map(each -> each.with(change.apply(each.problem)))
+                .toList());
+    }
+
+    public Overview with(List<Entry> entries) {
+        return new Overview(time, coverage, pods, recovered, entries, notChecked, node);
     }
 }

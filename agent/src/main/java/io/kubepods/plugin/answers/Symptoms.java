@@ -4,9 +4,7 @@ import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.plugin.check.PluginCatalogue;
-import io.kubepods.plugin.check.probe.ProbeKill;
 import io.kubepods.plugin.check.service.Backend;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
@@ -14,10 +12,7 @@ import io.kubepods.plugin.judge.Verdict;
 import io.kubepods.plugin.judge.Verdicts;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Events;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,13 +21,6 @@ import java.util.stream.Stream;
 
 /** Selects the problems for an overview: the worst one of each pod, what a pod does to its node, and those of workloads and Services. */
 final class Symptoms {
-    private static final Duration LEAST_RECOVERY = Duration.ofMinutes(1);
-
-    private static final Duration START = Duration.ofMinutes(10);
-
-    /** A pod that has ended can stay in the API for weeks. */
-    private static final Duration RECENT = Duration.ofHours(1);
-
     /**
      * @param workload the subject itself if it has none
      * @param node "" if it has none
@@ -71,12 +59,12 @@ final class Symptoms {
                 .filter(each -> !each.isNote() || each.cause().is(Cause.Kind.SERVICE))
                 .toList();
         List<Problem> lasting = problems.stream()
-                .filter(each -> pod == null || !isOver(each, pod))
+                .filter(each -> !verdict.isPast(each, snapshot.time()))
                 .toList();
         recovered += lasting.isEmpty() && !problems.isEmpty() ? 1 : 0;
         ObjectRef workload = workloadOf(verdict.subject());
         boolean isDown = pod != null && !pod.hasEnded() && !pod.isDeleted() && !serving.contains(workload);
-        Stream.concat(lasting.stream().limit(1), lasting.stream().filter(CauseGroups::harmsNode))
+        Stream.concat(lasting.stream().limit(1), lasting.stream().filter(each -> each.has(Trait.HARMS_NODE)))
                 .distinct()
                 .forEach(problem -> all.add(
                         new Symptom(verdict.subject(), workload, verdict.pod().node(), problem, isDown)));
@@ -98,29 +86,6 @@ final class Symptoms {
         return workload.namespace().equals(pod.namespace())
                 && pod.name().startsWith(workload.name())
                 && new Target(pod.namespace(), "", workload.name()).mayHaveOwned(pod.name());
-    }
-
-    /** A lack of CPU or memory, or a probe that keeps killing, is not over just because the container runs again. */
-    private static boolean isOver(Problem problem, ApiPod pod) {
-        Instant endedAt = problem.time();
-        if (endedAt == null) {
-            return false;
-        }
-        if (pod.hasEnded()) {
-            return pod.isOlder(endedAt, RECENT);
-        }
-        String container = String.valueOf(problem.container());
-        boolean wasAtStart =
-                pod.restarts() == 1 && endedAt.isBefore(pod.created().plus(START));
-        Duration proof = wasAtStart
-                ? Duration.ZERO
-                : ApiPod.lastRun(pod.statusOf(container)).multipliedBy(2);
-        boolean willReturn = problem.resource() != null
-                || problem.id().equals(OomKilled.ID)
-                || (problem.id().equals(ProbeKill.ID) && problem.count() > 1);
-        return pod.isReady()
-                && !willReturn
-                && pod.isOlder(pod.runningSince(container), Collections.max(List.of(LEAST_RECOVERY, proof)));
     }
 
     private void addWorkload(Verdict verdict) {

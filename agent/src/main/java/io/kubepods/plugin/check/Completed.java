@@ -62,7 +62,7 @@ final class Completed implements PodCheck {
                 .map(each -> each.at("/state/terminated/message").asString(""))
                 .distinct()
                 .forEach(message -> problem.evidence(Api.says(message)));
-        return problem.evidence(pod.events().where(Event::isWarning).sentence(pod.now()))
+        return problem.evidence(pod.events().where(Event::isWarning).quote(pod.now()))
                 .fix("Look at the Events of its node.")
                 .build();
     }

@@ -57,7 +57,7 @@ final class Deletion implements PodCheck {
                 .problem(50, "stuck " + title)
                 .evidence(Api.quote("It has these finalizers", String.join(", ", finalizers)))
                 .evidence(isRunning ? "Its grace period is over, but its status still has running containers." : "")
-                .evidence(pod.events().withReason("FailedKillPod").sentence(pod.now()));
+                .evidence(pod.events().withReason("FailedKillPod").quote(pod.now()));
         if (isRunning || finalizers.isEmpty()) {
             return problem.fix("Read the log of the kubelet on " + pod.node() + ".")
                     .fixedBy(Problem.OPERATOR)

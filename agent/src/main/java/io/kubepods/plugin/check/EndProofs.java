@@ -8,6 +8,7 @@ import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Quote;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.Restarted;
 import io.kubepods.diagnosis.checks.ends.Ended;
@@ -142,15 +143,15 @@ final class EndProofs {
                         + (events.isReadable() ? "no Event names it" : "Events cannot be listed") + ")");
                 return problem;
             }
-            problem.evidence(event.sentence(now));
+            problem.evidence(event.quote(now));
             return event.related().isEmpty()
                     ? problem
                     : problem.title("preempted by the pod " + event.related() + ", which has a higher priority");
         }
         if (end.facts().cause() == TerminationCause.EVICTED && disruption != null) {
-            String event = disruption.message().isEmpty()
-                    ? events.withReason("Evicted").sentence(now)
-                    : "";
+            Quote event = disruption.message().isEmpty()
+                    ? events.withReason("Evicted").quote(now)
+                    : Quote.NONE;
             if (pod != null) {
                 StorageFixes.afterEviction(
                         problem, disruption.message() + event, pod.parsed().storage());
@@ -172,9 +173,9 @@ final class EndProofs {
             return problem.id(HOOK_FAILED.id())
                     .title(HOOK_TITLE)
                     .cause(Cause.UNKNOWN)
-                    .evidence(hooks.sentence(now));
+                    .evidence(hooks.quote(now));
         }
-        return problem.evidence(events.withReason("SandboxChanged").sentence(now));
+        return problem.evidence(events.withReason("SandboxChanged").quote(now));
     }
 
     private Problem.Builder ofExit(End end, EndedContainer instance, JsonNode spec, Events events) {
@@ -201,7 +202,7 @@ final class EndProofs {
                     instance,
                     HOOK_FAILED
                             .problem(0, HOOK_TITLE)
-                            .evidence(hooks.sentence(now))
+                            .evidence(hooks.quote(now))
                             .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it."));
         }
         boolean isLost = instance.exit() == null || instance.exit().isLost();
@@ -214,11 +215,11 @@ final class EndProofs {
             return Problem.titled("restarted because its spec changed")
                     .id(Restarted.ID)
                     .container(problem.container(), problem.containerId())
-                    .evidence(planned.sentence(now));
+                    .evidence(planned.quote(now));
         }
         if (instance.killer() != null) {
             return problem.toBuilder()
-                    .evidence(during.withReason("SandboxChanged").sentence(now));
+                    .evidence(during.withReason("SandboxChanged").quote(now));
         }
         Events sandbox = during.withReason("SandboxChanged");
         // Without the second Event, the container may have ended by itself just before its sandbox.
@@ -226,7 +227,7 @@ final class EndProofs {
                 && !during.ofContainer(instance.container())
                         .withReason("Killing")
                         .isEmpty()) {
-            return replace(end, instance, Stopped.sandboxLost().id(Stopped.ID)).evidence(sandbox.sentence(now));
+            return replace(end, instance, Stopped.sandboxLost().id(Stopped.ID)).evidence(sandbox.quote(now));
         }
         Event precedent = probe.precedent().orElse(null);
         if (precedent != null) {
@@ -240,7 +241,7 @@ final class EndProofs {
                     .suspicion(
                             "The probe has failed often enough for a kill. The Event of the kill may have expired, or the kubelet has dropped it.");
         }
-        return (isTooEarly(end, instance) ? provisional(end) : unproven(end, probe)).evidence(sandbox.sentence(now));
+        return (isTooEarly(end, instance) ? provisional(end) : unproven(end, probe)).evidence(sandbox.quote(now));
     }
 
     /** A container whose hook fails at once ends within its grace period. */

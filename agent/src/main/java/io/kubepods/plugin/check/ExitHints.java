@@ -61,7 +61,7 @@ final class ExitHints {
         Problem.Builder problem = Stopped.nodeRestarted().id(Stopped.ID);
         Events boots = node.events().withReason("Rebooted").where(event -> isNear.test(event.first()));
         if (!boots.isEmpty()) {
-            return Optional.of(problem.evidence(boots.sentence(now)));
+            return Optional.of(problem.evidence(boots.quote(now)));
         }
         return Optional.ofNullable(Api.time(Api.condition(node.json(), "Ready", "True"), "lastTransitionTime"))
                 .filter(isNear)
@@ -76,7 +76,7 @@ final class ExitHints {
                                         event -> problem.title(
                                                         "stopped, probably because its node or the container runtime restarted")
                                                 .withoutEvidence()
-                                                .evidence(event.sentence(now))
+                                                .evidence(event.quote(now))
                                                 .suspicion(
                                                         "The runtime has lost the container: it then reports 255, and the pod's sandbox was gone too.")));
     }

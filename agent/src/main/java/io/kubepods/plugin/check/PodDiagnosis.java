@@ -83,26 +83,27 @@ public record PodDiagnosis(JsonNode pod, Events events, Related related, AgentVi
         ApiPod api = ApiPod.of(pod, events, now).orElse(null);
         AgentVerdicts agent = AgentVerdicts.of(view, api, now);
         Set<String> notChecked = new LinkedHashSet<>(agent.notChecked());
+        Set<String> failures = new LinkedHashSet<>();
         List<Problem> found = new ArrayList<>(view.ooms());
         found.addAll(agent.others());
-        step("terminations", found, notChecked, copy -> addTerminations(agent, api, copy, notChecked));
+        step("terminations", found, failures, copy -> addTerminations(agent, api, copy, notChecked));
         if (api != null) {
             KnownPod known = new KnownPod(api, related, List.copyOf(found), view.activity());
             for (PodCheck check : PluginCatalogue.CHECKS) {
                 step(
                         check.getClass().getSimpleName(),
                         found,
-                        notChecked,
+                        failures,
                         copy -> check.run(known).forEach(copy::add));
             }
             for (Amendment amendment : api.hasEnded() ? List.<Amendment>of() : PluginCatalogue.AMENDMENTS) {
-                step(amendment.getClass().getSimpleName(), found, notChecked, copy -> amendment.apply(known, copy));
+                step(amendment.getClass().getSimpleName(), found, failures, copy -> amendment.apply(known, copy));
             }
-            step("logs", found, notChecked, copy -> LogEvidence.add(api, related.logs(), copy, notChecked));
+            step("logs", found, failures, copy -> LogEvidence.add(api, related.logs(), copy, notChecked));
             step(
                     "Services and ConfigMaps",
                     found,
-                    notChecked,
+                    failures,
                     copy -> copy.replaceAll(each -> EditedConfigMaps.addTo(
                             NeededService.addTo(each, api, related.services()), api, related.inventory())));
             notChecked.addAll(gaps(api, found));
@@ -112,18 +113,18 @@ public record PodDiagnosis(JsonNode pod, Events events, Related related, AgentVi
             found.replaceAll(each -> Acceptance.apply(each, api.parsed().accepted()));
         }
 
-        return Diagnosis.ordered(found, notChecked);
+        return Diagnosis.ordered(found, notChecked).withFailures(failures);
     }
 
     /** A step with a bug changes nothing, and is listed as not checked. */
-    static void step(String name, List<Problem> problems, Set<String> notChecked, Consumer<List<Problem>> step) {
+    static void step(String name, List<Problem> problems, Set<String> failures, Consumer<List<Problem>> step) {
         List<Problem> copy = new ArrayList<>(problems);
         try {
             step.accept(copy);
             problems.clear();
             problems.addAll(copy);
         } catch (RuntimeException bug) {
-            notChecked.add(Diagnosis.failure(name, bug));
+            failures.add(Diagnosis.failure(name, bug));
         }
     }
 

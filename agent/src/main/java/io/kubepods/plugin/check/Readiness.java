@@ -4,6 +4,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.diagnosis.checks.NotReady;
 import io.kubepods.model.kubelet.Unready;
 import io.kubepods.plugin.check.probe.Probe;
@@ -48,7 +49,7 @@ final class Readiness implements PodCheck {
                 && !ready.isMissingNode()
                 && !Api.condition(pod.json(), "ContainersReady", "True").isMissingNode()) {
             found.add(notReady(pod, Api.time(ready, "lastTransitionTime", pod.now()), ", although its containers are")
-                    .evidence(pod.events().withReason("NodeNotReady").sentence(pod.now()))
+                    .evidence(pod.events().withReason("NodeNotReady").quote(pod.now()))
                     .suspicion("Its node is or was not ready.")
                     .fix("Look at the node.")
                     .lookup(Kubectl.describeNode(pod.node()))
@@ -82,14 +83,14 @@ final class Readiness implements PodCheck {
                 return Optional.of(Startup.NOT_STARTED
                         .problem(Startup.SLOW, "this sidecar has been starting for " + pod.since(startedAt))
                         .evidence("The pod's other containers start only when its startup probe has succeeded.")
-                        .evidence(probe.failures().sentence(pod.now()))
+                        .evidence(probe.failures().quote(pod.now()))
                         .fix("If that is longer than usual, see what it waits for.")
                         .lookup(Kubectl.logs(pod.ref(), name, false)));
             }
             return Optional.of(Startup.STARTING
                     .note("starting for " + pod.since(unready.since()) + ", not ready yet")
                     .evidence(failure == null ? "" : known.seen(name).listeners())
-                    .evidence(probe.failures().sentence(pod.now())));
+                    .evidence(probe.failures().quote(pod.now())));
         }
         if (!hasStarted
                 && (known.wasKilledByProbe(name)
@@ -105,13 +106,16 @@ final class Readiness implements PodCheck {
                                 ? events.withReason("Unhealthy")
                                         .where(each -> each.message().contains("probe errored"))
                                 : probe.failures())
-                        .sentence(pod.now()))
+                        .quote(pod.now()))
                 .evidence(probe.settings());
         if (failure != null && Probe.wasRefused(failure) && isInCrashLoop(known, name)) {
             return Optional.of(
                     problem.evidence("Its port is probably closed for the same reason for which it crashes."));
         }
-        return Optional.of(new ProbeFix(probe, spec, failure, known.seen(name)).addTo(problem, false));
+        ProbeFix fix = new ProbeFix(probe, spec, failure, known.seen(name));
+        fix.slowness(!hasStarted)
+                .ifPresent(cause -> problem.evidence(ProblemLine.quote("Likely cause:", List.of(cause))));
+        return Optional.of(fix.addTo(problem, false));
     }
 
     /** False once the instance has run twice as long as the one that crashed. */

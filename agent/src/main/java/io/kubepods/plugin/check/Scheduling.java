@@ -84,7 +84,7 @@ final class Scheduling implements PodCheck {
                     .evidence(nominated.isEmpty() ? "" : "The scheduler expects room for it on node " + nominated + ".")
                     .evidence(pod.events()
                             .where(event -> !event.reason().equals("FailedScheduling"))
-                            .sentence(pod.now()))
+                            .quote(pod.now()))
                     .build();
         }
         if (!pod.isOlder(pod.created(), USUAL)) {
@@ -93,7 +93,7 @@ final class Scheduling implements PodCheck {
         return UNSCHEDULABLE
                 .problem(SEVERITY, waited + ": no scheduler has decided on it")
                 .cause(new Cause(Cause.Kind.SCHEDULER, text(pod.spec(), "schedulerName")))
-                .evidence(pod.events().sentence(pod.now()))
+                .evidence(pod.events().quote(pod.now()))
                 .fix((claims.keySet().containsAll(pod.claims()) ? "Check" : "Check that its claims have volumes, and")
                         + " that the scheduler "
                         + pod.spec().path("schedulerName").asString("default-scheduler") + " runs.")

@@ -8,6 +8,7 @@ import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Quote;
 import io.kubepods.diagnosis.checks.NotRunning;
 import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.host.CgroupDrivers;
@@ -141,7 +142,7 @@ public final class Startup implements PodCheck {
                 .container(container.container(), null)
                 .cause(new Cause(Cause.Kind.CONTAINER_WAITS, reason))
                 .evidence(Api.says(message))
-                .evidence(isQuoted ? "" : errors.sentence(pod.now()))
+                .evidence(isQuoted ? Quote.NONE : errors.quote(pod.now()))
                 .fix(StartFailures.fix(
                         pod,
                         reason,
@@ -163,7 +164,7 @@ public final class Startup implements PodCheck {
         if (obstacle != null && pod.isOlder(container.since(), FIRST_RETRIES)) {
             Problem.Builder problem = NOT_STARTED.problem(FAILED, waited + ": " + obstacle.reason());
             // The newest one may only say that a wait has timed out.
-            obstacles.all().stream().limit(2).forEach(each -> problem.evidence(each.sentence(pod.now())));
+            obstacles.all().stream().limit(2).forEach(each -> problem.evidence(each.quote(pod.now())));
             if (obstacle.message().contains(NOT_A_SLICE)) {
                 return problem.title(waited + ": " + CgroupDrivers.CAUSE)
                         .fix(
@@ -183,14 +184,14 @@ public final class Startup implements PodCheck {
         }
         if (!container.isOverdue(pod.now())) {
             return STARTING.note("starting for " + pod.since(container.since()))
-                    .evidence(events.sentence(pod.now()))
+                    .evidence(events.quote(pod.now()))
                     .build();
         }
         Events ownership = events.withReason("VolumePermissionChangeInProgress").since(progress);
         if (!ownership.isEmpty()) {
             return NOT_STARTED
                     .problem(SLOW, waited + ": the kubelet changes the owner of each file in its volume")
-                    .evidence(ownership.sentence(pod.now()))
+                    .evidence(ownership.quote(pod.now()))
                     .fix(
                             "Let it finish. For the next start, set fsGroupChangePolicy: OnRootMismatch in the pod's securityContext.")
                     .build();
@@ -201,7 +202,7 @@ public final class Startup implements PodCheck {
                         .isEmpty();
         return NOT_STARTED
                 .problem(SLOW, waited + ": " + container.waiting())
-                .evidence(events.sentence(pod.now()))
+                .evidence(events.quote(pod.now()))
                 .suspicion(isInHook ? "The postStart hook of " + container.container() + " has not returned." : null)
                 .fix(
                         isInHook

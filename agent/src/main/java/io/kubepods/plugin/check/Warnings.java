@@ -75,14 +75,14 @@ final class Warnings implements Amendment {
     private static List<Problem> notes(ApiPod pod, List<Problem> known) {
         Map<List<String>, Problem> notes = new LinkedHashMap<>();
         for (Event event : pod.events().all()) {
-            String sentence = event.sentence(pod.now());
-            boolean isQuoted = known.stream().anyMatch(problem -> problem.hasEvidence(sentence));
+            boolean isQuoted =
+                    known.stream().anyMatch(problem -> problem.quoted().contains(event.id()));
             if (event.isWarning() && !isQuoted && isNews(pod, event, known)) {
                 notes.putIfAbsent(
                         List.of(event.container(), event.reason()),
                         WARNING.note("a warning of Kubernetes: " + event.reason())
                                 .container(event.container().isEmpty() ? null : event.container(), null)
-                                .evidence(sentence)
+                                .evidence(event.quote(pod.now()))
                                 .build());
             }
         }
@@ -100,7 +100,7 @@ final class Warnings implements Amendment {
                 notes.putIfAbsent(
                         event.reason(),
                         WARNING.note("an earlier verdict of the agent")
-                                .evidence(event.sentence(now))
+                                .evidence(event.quote(now))
                                 .build());
             }
         }

@@ -195,7 +195,7 @@ public final class WorkloadProblems {
                             workload + " was stopped at its deadline of " + text(spec, "activeDeadlineSeconds") + " s")
                     .evidence(says)
                     .evidence(lastRefusal()
-                            .map(event -> event.sentence(now))
+                            .map(event -> event.quote(now).sentence())
                             .orElse("Its controller deletes the pods that still run then."))
                     .fix("Raise its activeDeadlineSeconds, or find out why it took longer.");
         }
@@ -236,14 +236,14 @@ public final class WorkloadProblems {
         } else if (!obstacles.isEmpty()) {
             add(WORKLOAD_FAILED
                     .problem(FAILED, workload + " has not started its Job")
-                    .evidence(obstacles.sentence(now))
+                    .evidence(obstacles.quote(now))
                     .fix("Fix the error in this message."));
         } else if (status.path("active").isEmpty()) {
             idle("runs no Job now; its schedule is " + text(spec, "schedule"));
         } else if (!since.withReason("JobAlreadyActive").isEmpty()) {
             add(Warnings.WARNING
                     .note(workload + " skips runs")
-                    .evidence(since.withReason("JobAlreadyActive").sentence(now)));
+                    .evidence(since.withReason("JobAlreadyActive").quote(now)));
         }
     }
 
@@ -251,7 +251,8 @@ public final class WorkloadProblems {
     private void failedCreate(String state) {
         lastRefusal()
                 .filter(event -> event.last().plus(LONGEST_BACKOFF).isAfter(now))
-                .ifPresent(event -> cannotCreate(event.message(), event.sentence(now), state));
+                .ifPresent(
+                        event -> cannotCreate(event.message(), event.quote(now).sentence(), state));
     }
 
     /** A controller can create one pod and fail at the next in the same second. */

@@ -6,11 +6,12 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.plugin.objects.Controller;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -18,14 +19,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the kubectl command that applies the edits of one fix to a workload's template. */
 final class EditCommand {
-    private static final Pattern RESOURCE = Pattern.compile("(limits|requests)\\.(cpu|memory|ephemeral-storage)");
-    private static final Pattern VOLUME = Pattern.compile("spec\\.volumes\\.([\\w-]+)\\.emptyDir\\.sizeLimit");
-
-    /** Edits come from agents too, so only these fields and values get a command. */
-    private static final Pattern OTHER = Pattern.compile("spec\\.(shareProcessNamespace|resources\\." + RESOURCE
-            + ")|\\w+Probe\\.(timeoutSeconds|failureThreshold|\\w+\\.port)");
-
+    /** Edits come from agents too, so only these values get a command. */
     private static final Pattern VALUE = Pattern.compile("true|\\d{1,18}[a-zA-Z]{0,2}");
+
     private static final String SHARED_MEMORY_VOLUME = "dev-shm";
 
     private final Controller workload;
@@ -52,44 +48,47 @@ final class EditCommand {
     }
 
     private Optional<String> of(List<Edit> edits) {
-        Edit first = edits.get(0);
-        if (!edits.stream().allMatch(each -> VALUE.matcher(each.to()).matches())) {
-            return Optional.empty();
+        Map<SpecField, String> values = new LinkedHashMap<>();
+        for (Edit edit : edits) {
+            SpecField field = SpecField.of(edit).orElse(null);
+            if (field == null || !VALUE.matcher(edit.to()).matches()) {
+                return Optional.empty();
+            }
+            values.put(field, edit.to());
         }
-        if (edits.stream().allMatch(each -> RESOURCE.matcher(each.field()).matches())) {
-            return Optional.of(setResources(edits));
+        SpecField first = values.keySet().iterator().next();
+        if (values.keySet().stream().allMatch(field -> field.kind() == SpecField.Kind.RESOURCE)) {
+            return Optional.of(setResources(first, values));
         }
-        if (first.field().startsWith("startupProbe.") && !container.spec().has("startupProbe")) {
-            return Optional.of(addStartupProbe(first));
+        if (first.kind() == SpecField.Kind.PROBE
+                && first.path().get(0).equals("startupProbe")
+                && !container.spec().has("startupProbe")) {
+            return Optional.of(addStartupProbe(edits.get(0).to()));
         }
-        return edits.stream().allMatch(this::add)
+        return values.entrySet().stream().allMatch(each -> add(each.getKey(), each.getValue()))
                 ? Optional.of(workload.kubectl("patch", "-p", patch.json().toString()))
                 : Optional.empty();
     }
 
-    private String setResources(List<Edit> edits) {
-        Stream<String> values =
-                withRequest(edits).map(each -> "--" + each.field().replace('.', '=') + "=" + each.to());
-        return workload.kubectl(
-                "set resources",
-                Stream.concat(Stream.of("-c", container.name()), values).toArray(String[]::new));
-    }
+    private String setResources(SpecField first, Map<SpecField, String> values) {
+        List<String> arguments = new ArrayList<>(List.of("-c", container.name()));
+        values.forEach((field, value) ->
+                arguments.add("--" + field.path().get(1) + "=" + field.path().get(2) + "=" + value));
 
-    /** A request that the template leaves out would rise with its limit. */
-    private Stream<Edit> withRequest(List<Edit> edits) {
-        Edit first = edits.get(0);
-        String resource = first.field().replace("limits.", "");
-        JsonNode resources = container.spec().path("resources");
-        boolean wouldRise = edits.size() == 1
-                && resources.path("limits").has(resource)
-                && !resources.path("requests").has(resource);
-        return wouldRise
-                ? Stream.of(first, Edit.of("requests." + resource, null, text(resources.path("limits"), resource)))
-                : edits.stream();
+        // A request that the template leaves out would rise with its limit.
+        String resource = first.path().get(2);
+        JsonNode limits = container.spec().at("/resources/limits");
+        boolean isOnlyLimit = values.size() == 1 && first.path().get(1).equals("limits");
+        if (isOnlyLimit
+                && limits.has(resource)
+                && !container.spec().at("/resources/requests").has(resource)) {
+            arguments.add("--requests=" + resource + "=" + text(limits, resource));
+        }
+        return workload.kubectl("set resources", arguments.toArray(String[]::new));
     }
 
     /** The API server copies the probe, so that its command and headers are not printed. */
-    private String addStartupProbe(Edit threshold) {
+    private String addStartupProbe(String threshold) {
         String probe = container.pointer() + "/startupProbe";
         ArrayNode steps = patch.json().arrayNode();
         steps.addObject()
@@ -103,32 +102,28 @@ final class EditCommand {
         return workload.kubectl("patch", "--type=json", "-p", steps.toString());
     }
 
-    /** Adds to the strategic merge patch. Returns false for an unknown field. */
-    private boolean add(Edit edit) {
-        Matcher volume = VOLUME.matcher(edit.field());
-        if (volume.matches()) {
-            return resize(volume.group(1), edit.to());
-        }
-        if (edit.field().equals(Edit.SHARED_MEMORY)) {
-            return addSharedMemory(edit.to());
-        }
-        boolean isResource = RESOURCE.matcher(edit.field()).matches();
-        if (!isResource && !OTHER.matcher(edit.field()).matches()) {
-            return false;
-        }
-        ObjectNode parent = edit.isOfPod() ? patch.spec() : patch.entry(container.list(), container.name());
-        TemplatePatch.set(
-                parent, (isResource ? "resources." : "") + edit.field().replaceFirst("^spec\\.", ""), value(edit));
+    /** Adds to the strategic merge patch. Returns false if the template does not allow the change. */
+    private boolean add(SpecField field, String value) {
+        return switch (field.kind()) {
+            case VOLUME_SIZE -> resize(field.path().get(0), value);
+            case SHARED_MEMORY -> addSharedMemory(value);
+            case OF_POD -> set(patch.spec(), field, value);
+            case RESOURCE, PROBE -> set(patch.entry(container.list(), container.name()), field, value);
+        };
+    }
+
+    private boolean set(ObjectNode parent, SpecField field, String value) {
+        TemplatePatch.set(parent, String.join(".", field.path()), value(value));
         return true;
     }
 
-    private JsonNode value(Edit edit) {
-        if (edit.to().equals("true")) {
+    private JsonNode value(String text) {
+        if (text.equals("true")) {
             return patch.json().booleanNode(true);
         }
-        return edit.to().matches("\\d+")
-                ? patch.json().numberNode(Long.parseLong(edit.to()))
-                : patch.json().stringNode(edit.to());
+        return text.chars().allMatch(Character::isDigit)
+                ? patch.json().numberNode(Long.parseLong(text))
+                : patch.json().stringNode(text);
     }
 
     private boolean resize(String volume, String size) {

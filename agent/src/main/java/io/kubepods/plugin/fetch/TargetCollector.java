@@ -86,6 +86,10 @@ final class TargetCollector {
         objects.addWorkloads(namespace, workloads);
         Coverage coverage = objects.withNodes(askAgents(podsByNode(pods, events), hasNoObject))
                 .withIncomplete(incomplete, Routes.DROPPED);
+        if (hasNoObject && workloads.isEmpty() && target.mayBePod() && !(reports.isEmpty() && ooms.isEmpty())) {
+            workloads = namedLike(target.name());
+            objects.addWorkloads(namespace, workloads);
+        }
         if (pods.isEmpty()
                 && events.isEmpty()
                 && extras.since() == null
@@ -325,6 +329,18 @@ final class TargetCollector {
         }
         found.remove(target.namespace());
         return List.copyOf(found);
+    }
+
+    /** Finds the workload of a deleted pod by its name. The workload may have been fixed since. */
+    private List<Controller> namedLike(String pod) throws InterruptedException {
+        String name = Target.withoutSuffix(pod);
+        return objects.controllers(
+                namespace,
+                Rollout.KINDS.stream()
+                        .filter(kind -> !name.equals(pod))
+                        .sorted()
+                        .map(kind -> new Workload(kind, name))
+                        .toList());
     }
 
     /** Finds the Job of a deleted pod by the Job's Events. A Job deletes its pods at its deadline. */

@@ -121,13 +121,17 @@ record WorkloadFixes(
 
     /** A higher limit alone does not cure a full heap of a fixed size. */
     private static @Nullable Edit largerHeap(Problem problem, PodSpec spec) {
-        Edit raised = problem.edits().get(0);
-        if (!raised.field().equals(Resource.MEMORY.limitName)
-                || !(problem.cause().is(Cause.Kind.HEAP_EXHAUSTED)
-                        || problem.id().equals(HeapFull.ID))) {
+        boolean isHeapFull =
+                problem.cause().is(Cause.Kind.HEAP_EXHAUSTED) || problem.id().equals(HeapFull.ID);
+        Edit raised = problem.raise()
+                .filter(raise -> problem.raisesFirst() && raise.resource() == Resource.MEMORY)
+                .flatMap(Raise::ownLimit)
+                .orElse(null);
+        if (!isHeapFull || raised == null) {
             return null;
         }
-        long limit = QuantityReader.bytes(StringNode.valueOf(raised.to()));
+        long limit =
+                QuantityReader.bytes(StringNode.valueOf(raised.to())); // the API has it only as a Kubernetes quantity
         RuntimeFacts runtime = RuntimeState.ofSpec(
                 spec.container(String.valueOf(problem.container())).runtime(), limit);
         Heap heap = runtime == null ? null : runtime.heap();

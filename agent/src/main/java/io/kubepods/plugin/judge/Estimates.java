@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives values to the fixes that only the plugin writes: for a probe that failed from slowness, a heap that ran out, and an OOM kill without agents. */
 final class Estimates {
-    private static final String LEAK = " If the heap fills again, look for a leak.";
+    private static final String LEAK = "If the heap fills again, look for a leak.";
 
     private Estimates() {}
 
@@ -73,12 +73,13 @@ final class Estimates {
                             limit)
                     .build();
         }
-        Raise raise = Raise.limit(Resource.MEMORY)
-                .between(
-                        "Unless the whole node ran out of memory, raise",
-                        ". If it has a leak, that only delays the next kill.");
-        return RaiseValues.withNextStep(
-                problem.toBuilder().lacks(Problem.MEMORY).fix(raise).build(), spec, Quantities.ABSENT);
+        Problem raised = problem.toBuilder()
+                .lacks(Problem.MEMORY)
+                .fix(Raise.limit(Resource.MEMORY))
+                .then(
+                        "That does not help if the whole node ran out of memory. If it has a leak, that only delays the next kill.")
+                .build();
+        return RaiseValues.withNextStep(raised, spec, Quantities.ABSENT);
     }
 
     private static @Nullable Long limit(ContainerSpec container) {

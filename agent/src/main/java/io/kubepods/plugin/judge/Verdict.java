@@ -4,6 +4,9 @@ import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.check.JudgedEnd;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Events;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -23,6 +26,14 @@ public record Verdict(
         return Objects.requireNonNull(inputs);
     }
 
+    /** True for a termination after which the pod has been ready for a while, or that is long ago. Only for a pod. */
+    public boolean isPast(Problem problem, Instant now) {
+        return problem.time() != null
+                && ApiPod.of(pod().json(), Events.UNREADABLE, now)
+                        .filter(pod -> PastFailure.is(problem, pod))
+                        .isPresent();
+    }
+
     /** The problems, and then the notes. */
     public Stream<Problem> all() {
         return Stream.concat(diagnosis.problems().stream(), diagnosis.notes().stream());
@@ -35,7 +46,8 @@ public record Verdict(
             Diagnosis next = new Diagnosis(
                     changed.stream().filter(each -> !each.isNote()).toList(),
                     changed.stream().filter(Problem::isNote).toList(),
-                    diagnosis.notChecked());
+                    diagnosis.notChecked(),
+                    diagnosis.hasFailure());
             return new Verdict(
                     subject,
                     inputs,
@@ -47,10 +59,7 @@ public record Verdict(
     }
 
     Verdict failed(String step, RuntimeException bug) {
-        List<String> notChecked = Stream.concat(
-                        diagnosis.notChecked().stream(), Stream.of(Diagnosis.failure(step, bug)))
-                .toList();
         return new Verdict(
-                subject, inputs, new Diagnosis(diagnosis.problems(), diagnosis.notes(), notChecked), terminations);
+                subject, inputs, diagnosis.withFailures(List.of(Diagnosis.failure(step, bug))), terminations);
     }
 }

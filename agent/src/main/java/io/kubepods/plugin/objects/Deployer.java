@@ -4,8 +4,10 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.kubernetes.kube.KubernetesJson;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -13,8 +15,18 @@ import tools.jackson.databind.JsonNode;
  *
  * @param kind what the tool calls the source of the workload
  * @param namespace of that source; "" if it is not known
+ * @param above for an operator, the tool whose marks the workload also has. Many operators copy them from their own object
  */
-public record Deployer(Tool tool, String kind, String namespace, String name) {
+public record Deployer(
+        Tool tool,
+        String kind,
+        String namespace,
+        String name,
+        @Nullable Deployer above) {
+    private Deployer(Tool tool, String kind, String namespace, String name) {
+        this(tool, kind, namespace, name, null);
+    }
+
     public enum Tool {
         HELM,
         GITOPS,
@@ -27,14 +39,22 @@ public record Deployer(Tool tool, String kind, String namespace, String name) {
         JsonNode labels = metadata.path("labels");
         JsonNode annotations = metadata.path("annotations");
         JsonNode owner = KubernetesJson.find(metadata, "ownerReferences", "controller", "true");
-        return Stream.of(
+        List<Deployer> all = Stream.of(
                         new Deployer(Tool.OPERATOR, text(owner, "kind"), "", text(owner, "name")),
                         named(Tool.GITOPS, "Flux HelmRelease", labels, "helm.toolkit.fluxcd.io/"),
                         named(Tool.GITOPS, "Flux Kustomization", labels, "kustomize.toolkit.fluxcd.io/"),
                         new Deployer(Tool.GITOPS, "Argo CD application", "", argoApplication(metadata)),
                         named(Tool.HELM, "Helm release", annotations, "meta.helm.sh/release-"))
                 .filter(each -> !each.name.isEmpty())
-                .findFirst();
+                .toList();
+        return all.stream().findFirst().map(first -> first.below(all.size() > 1 ? all.get(1) : null));
+    }
+
+    /** An operator that installs a Helm release names it after its own object. */
+    private Deployer below(@Nullable Deployer other) {
+        boolean isAbove =
+                tool == Tool.OPERATOR && other != null && !(other.tool == Tool.HELM && other.name.equals(name));
+        return isAbove ? new Deployer(tool, kind, namespace, name, other) : this;
     }
 
     private static Deployer named(Tool tool, String kind, JsonNode keys, String prefix) {
@@ -59,7 +79,11 @@ public record Deployer(Tool tool, String kind, String namespace, String name) {
         return switch (tool) {
             case HELM -> "Make this change in the values or the chart of the " + this + ", and upgrade the release.";
             case GITOPS -> "Make this change in the source of the " + this + ". A sync can revert a change by kubectl.";
-            case OPERATOR -> "Make this change in the " + this + ", which controls the workload.";
+            case OPERATOR ->
+                "Make this change in the " + this + ", which controls the workload."
+                        + (above == null
+                                ? " If Helm or a GitOps tool manages that object, change it there."
+                                : " That object probably comes from the " + above + ", so change it there.");
         };
     }
 

@@ -4,6 +4,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.diagnosis.HumanUnits.ago;
 
 import io.kubepods.agent.kubernetes.pods.PodEvents;
+import io.kubepods.diagnosis.Quote;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -71,9 +72,14 @@ public record Event(
         return Stream.of(first, last).anyMatch(time -> !time.isBefore(from) && !time.isAfter(to));
     }
 
-    public String sentence(Instant now) {
-        return Api.quote(
-                "Event " + reason + " (" + (count == 1 ? "" : count + " times, last ") + ago(last, now) + ")", message);
+    /** Is equal for Events that say the same, such as those of two containers with one missing image. */
+    public String id() {
+        return reason + ": " + message;
+    }
+
+    public Quote quote(Instant now) {
+        String times = count == 1 ? "" : count + " times, last ";
+        return new Quote(id(), Api.quote("Event " + reason + " (" + times + ago(last, now) + ")", message));
     }
 
     public boolean isDisruption() {

@@ -1,5 +1,6 @@
 package io.kubepods.plugin.objects;
 
+import io.kubepods.diagnosis.Quote;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -72,9 +73,9 @@ public record Events(List<Event> all, boolean isReadable) {
         return all.isEmpty();
     }
 
-    /** Quotes the newest one; "" if there is none. */
-    public String sentence(Instant now) {
-        return newest().map(event -> event.sentence(now)).orElse("");
+    /** Quotes the newest one. */
+    public Quote quote(Instant now) {
+        return newest().map(event -> event.quote(now)).orElse(Quote.NONE);
     }
 
     public long occurrences() {

@@ -3,10 +3,12 @@ package io.kubepods.plugin.print;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
 import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.plugin.answers.Incidents;
 import io.kubepods.plugin.answers.NodeSummary;
 import io.kubepods.report.NodeReport;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -46,18 +48,20 @@ final class NodeText {
         }
         List<List<Incidents.Incident>> kinds = ClusterText.groups(node.incidents(), ClusterText::kind);
         add.accept("Last hour", "known kills and evictions: " + node.incidents().size());
-        kinds.stream()
-                .limit(MAX_INCIDENTS)
-                .forEach(same -> add.accept(
-                        "",
-                        same.get(0).podPath() + ": "
-                                + ProblemLine.title(
-                                        same.get(0).problems().get(0).toBuilder()
-                                                .count(same.size())
-                                                .build(),
-                                        text.now())));
+        kinds.stream().limit(MAX_INCIDENTS).forEach(same -> add.accept("", incidents(same, text.now())));
         lines.add("");
         return lines;
+    }
+
+    /** Incidents with a cause on the node are alike for any pod. */
+    private static String incidents(List<Incidents.Incident> same, Instant now) {
+        Incidents.Incident last = same.get(0);
+        long pods = same.stream().map(Incidents.Incident::podPath).distinct().count();
+        Problem problem = last.problems().get(0).toBuilder()
+                .count(pods == 1 ? same.size() : 1)
+                .build();
+        return (pods == 1 ? "" : pods + " pods, the last being ") + last.podPath() + ": "
+                + ProblemLine.title(problem, now);
     }
 
     private static String most(List<NodeSummary.Use> pods, Function<NodeSummary.Use, String> amount) {

@@ -121,7 +121,10 @@ public record OverviewText(
                             entry.affected().stream().map(this::name).toList(),
                             isWide ? Integer.MAX_VALUE : MAX_NAMES)));
         }
-        add.accept("Fix", problem.fix().isEmpty() ? List.of() : List.of(problem.fix()));
+        if (!problem.fix().isEmpty()) { // never cut, because its last sentences may be warnings
+            lines.addAll(text.wrapped(LABEL.formatted("Fix"), problem.fix()));
+        }
+        problem.commands().forEach(command -> lines.add(LABEL.formatted("") + command));
         return lines;
     }
 

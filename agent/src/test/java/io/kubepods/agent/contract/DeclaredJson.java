@@ -68,8 +68,9 @@ final class DeclaredJson {
             // A problem contains problems. One level of them shows all fields.
             return Collections.frequency(open, arguments[0]) > 1 ? List.of() : List.of(sample(arguments[0]));
         } else if (raw == Step.class) {
-            return Raise.of("*").between("*", "*").with(List.of(new Edit("*", "*", "*", "*")), (Raise.Source)
-                    sample(Raise.Source.class));
+            return Raise.of("*")
+                    .when((Raise.When) sample(Raise.When.class))
+                    .with(List.of(new Edit("*", "*", "*", "*")), (Raise.Source) sample(Raise.Source.class));
         } else if (raw == Set.class) {
             return Set.of(sample(arguments[0]));
         } else if (raw == Map.class) {

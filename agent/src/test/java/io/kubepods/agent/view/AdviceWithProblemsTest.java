@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two containers use 100Mi of 1Gi. The pod of one is almost full, because of files in a memory volume. */
 class AdviceWithProblemsTest extends PodsFileScenario {
@@ -96,6 +98,23 @@ class AdviceWithProblemsTest extends PodsFileScenario {
         assertEquals(2, lines("full").size());
         lines("full").forEach(line -> assertTrue(line.matches(".*no advice.*a problem.*"), line));
         assertTrue(lines("healthy").toString().matches(".*may be too high.*enough.*"), lines("healthy")::toString);
+    }
+
+    /** With GOGC=off, a program fills any limit that its GOMEMLIMIT follows. */
+    @ParameterizedTest
+    @CsvSource({"GOMEMLIMIT, false", "OTHER, true"})
+    void aLimitThatGoFollowsIsNotRaised(String variable, boolean isRaised) throws IOException {
+        changePods(
+                "\"name\": \"c\", \"resources\"",
+                "\"name\": \"c\", \"env\": [{\"name\": \"" + variable
+                        + "\", \"valueFrom\": {\"resourceFieldRef\": {\"resource\": \"limits.memory\"}}}], \"resources\"");
+        use(PlainNode.containerPath(1, 1), 900 * MIB);
+        run(700);
+
+        String answer = ExplainText.of(PodSearch.explain(sampler, "healthy"), 200);
+        assertEquals(isRaised, !"1Gi".equals(memory("healthy").get(1).recommended()), memory("healthy")::toString);
+        assertEquals(isRaised, answer.contains("Raise limits.memory"), answer);
+        assertEquals(!isRaised, answer.contains("Set GOMEMLIMIT=921MiB"), answer);
     }
 
     /** A plugin would otherwise lower it by the needs of earlier days. */

@@ -24,13 +24,13 @@ class ProblemJsonTest {
     }
 
     @Test
-    void aRewordedStepKeepsItsMeaning() {
+    void stepsKeepTheirMeaning() {
         Problem problem = Problem.titled("slow")
                 .severity(50)
                 .lacks(Problem.CPU)
                 .cause(new Cause(Cause.Kind.EXIT_CODE, "3"))
                 .fix(Raise.limit(Resource.CPU)
-                        .between("Increase", " soon.")
+                        .when(Raise.When.TO_GAIN_TIME)
                         .with(List.of(Edit.of("limits.cpu", "1", "2")), Raise.Source.ESTIMATE))
                 .then("Look again.")
                 .build();
@@ -56,5 +56,25 @@ class ProblemJsonTest {
         Problem problem = read("fix: '" + fix + "', edits: " + edits);
         assertEquals(fix, problem.fix());
         assertEquals(raises, problem.raisesFirst());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Raise                             | , so that it covers the bursts.                  | Raise its limits.cpu.
+            Raise                             | . Look again.                                    | Raise its limits.cpu. Look again.
+            Raise                             | , of which the heap gets a share. Look again.    | Raise its limits.cpu. Look again.
+            Raise                             | , or find out what fills the memory.             | Raise its limits.cpu. Or find out what fills the memory.
+            Raise                             | , and then -Xmx, because it does not fit.        | Raise its limits.cpu. Then raise -Xmx, because it does not fit.
+            Raise                             | ' and spec.resources.limits.memory.'             | Raise its limits.cpu. Also raise spec.resources.limits.memory.
+            Delete them, or raise             | .                                                | Delete them. If it needs that much, raise its limits.cpu.
+            If it needs that much, raise      | ' or lower -Xmx.'                                | If it needs that much, raise its limits.cpu. Or lower -Xmx.
+            If it is still throttled, raise   | .                                                | If that is not enough, raise its limits.cpu.
+            Find it. To gain time, raise      | .                                                | Find it. To gain time, raise its limits.cpu.
+            """)
+    void theWordsAroundTheRaiseOfAReleasedAgentBecomeSteps(String lead, String rest, String fix) {
+        Problem problem = read(
+                "cause: {kind: unknown}, steps: [{kind: raise, text: x, raise: {setting: limits.cpu, source: none, lead: '"
+                        + lead + "', rest: '" + rest + "'}}]");
+        assertEquals(fix, problem.fix());
     }
 }

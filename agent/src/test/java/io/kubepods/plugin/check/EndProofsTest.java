@@ -90,6 +90,19 @@ class EndProofsTest {
     }
 
     @Test
+    void anExecProbeMayGiveUpInItsOwnWords() {
+        Scene scene = new Scene()
+                .spec("readinessProbe: {exec: {command: [pg_isready]}}")
+                .status("ready: false, state: {running: {startedAt: @500}}")
+                .notReadySince(100)
+                .event("Unhealthy", "Readiness probe failed: /var/run/postgresql:5432 - no response", 100, 5, 10);
+        scene.agent("time: @0").expect("not_ready", "Read its log");
+        scene.agent(
+                        "time: @0, problems: [{id: io_wait, severity: 48, container: app, title: waited for I/O, fix: Look at its volumes., fixedBy: owner}]")
+                .expect("not_ready io_wait", "Likely cause:", "!check the probe");
+    }
+
+    @Test
     void aProbeIsProvenWithoutAnAgentAndBeforeItsRecord() {
         killedFor(GOT_500).expect("probe_failed", "500", "no report from the agent");
         new Scene()

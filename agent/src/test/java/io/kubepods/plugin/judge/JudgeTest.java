@@ -56,7 +56,8 @@ class JudgeTest {
         Verdict verdict =
                 new Verdict(ObjectRef.pod("shop", "web"), null, Diagnosis.ordered(problems, List.of()), List.of());
         assertEquals(
-                new Diagnosis(problems, List.of(), List.of("fixes (please report this bug: NoSuchElementException)")),
+                new Diagnosis(
+                        problems, List.of(), List.of("fixes (please report this bug: NoSuchElementException)"), true),
                 verdict.map("fixes", problem -> problem.with(problem.raise().orElseThrow()))
                         .diagnosis());
     }

@@ -9,6 +9,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.checks.host.DiskHog;
 import io.kubepods.measure.host.Host;
 import io.kubepods.measure.node.Measurements;
 import java.util.ArrayList;
@@ -28,7 +29,12 @@ public final class IoWait implements Check {
                         "In at least 10 % of the last minute, all tasks of the container waited for I/O. If it lacks memory for its files, that is reported instead."
                                 + " A pod or system service is named if it causes two thirds of the load of a busy disk that the pod uses.",
                         "Look at the latency of its volumes, and at other pods that use the same disks.")
-                .with(Trait.SLOWS_PROGRAM);
+                .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM);
+    }
+
+    @Override
+    public Class<? extends Check> culprit() {
+        return DiskHog.class;
     }
 
     @Override

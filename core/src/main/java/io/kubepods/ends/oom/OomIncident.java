@@ -4,6 +4,7 @@ import io.kubepods.ends.oom.log.OomKill;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodMemoryLimit;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -83,5 +84,10 @@ public record OomIncident(
                 unattributedBytes,
                 victim == null ? null : victim.withoutPosition(),
                 laterCause);
+    }
+
+    /** The {@code limitSource} of a kill at the container's limit, if the pod's limit is as low. */
+    public static String ownLimitAnd(PodMemoryLimit ofPod) {
+        return OWN_LIMIT + " and " + ofPod.setting();
     }
 }

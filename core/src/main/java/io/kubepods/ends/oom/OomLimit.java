@@ -46,10 +46,9 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         String source = switch (cause) {
             case INNER_LIMIT -> container.innerLimit.found().path();
             case CONTAINER_LIMIT ->
-                OomIncident.OWN_LIMIT
-                        + (isPodsLimitAsLow(container, spec)
-                                ? " and " + PodMemoryLimit.of(spec).setting()
-                                : "");
+                isPodsLimitAsLow(container, spec)
+                        ? OomIncident.ownLimitAnd(PodMemoryLimit.of(spec))
+                        : OomIncident.OWN_LIMIT;
             case POD_LIMIT -> PodMemoryLimit.of(spec).setting();
             default -> "";
         };

@@ -99,7 +99,7 @@ final class NodeDiagnosis {
             return diagnosis.get();
         } catch (RuntimeException bug) {
             model.checkFailures.add(bug);
-            return new Diagnosis(List.of(), List.of(), List.of(Diagnosis.failure("all problems", bug)));
+            return new Diagnosis(List.of(), List.of(), List.of(Diagnosis.failure("all problems", bug)), true);
         }
     }
 

@@ -1,13 +1,17 @@
 package io.kubepods.lab.replay;
 
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.lab.exam.Expectation;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.answers.Incidents;
+import io.kubepods.plugin.answers.Overview;
 import io.kubepods.plugin.answers.TopReport;
 import io.kubepods.plugin.check.PluginCatalogue;
+import io.kubepods.plugin.fetch.Selection;
+import io.kubepods.plugin.fetch.Target;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.OngoingProblem;
 import java.io.IOException;
@@ -19,7 +23,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Compares {@code top} and {@code incidents} with {@code explain}, for one namespace. Each may say less.
+ * Compares {@code top}, {@code incidents} and the namespace's entries with {@code explain}, for one namespace. Each may say less.
  * None may report a problem that explain does not know, or another cause or value for the same termination.
  */
 final class Agreement {
@@ -61,11 +65,38 @@ final class Agreement {
                         .map(each -> each.problems().get(0).id()));
         List<String> found = new ArrayList<>();
         compareWorkloads(explanation, top, found);
+        compareEntries(explanation, found);
         for (Replica pod : pods(explanation)) {
             compareTop(pod, top, found);
             compareIncidents(pod, incidents, found);
         }
         return found;
+    }
+
+    /** An entry for the namespace is its pod's answer, shortened. */
+    private void compareEntries(Explanation explanation, List<String> found) throws IOException, InterruptedException {
+        for (Overview.Entry entry :
+                commands.overview(new Selection(namespace, "", "")).causes()) {
+            ObjectRef pod = entry.example();
+            Problem problem = entry.problem();
+            if (!pod.isPod()
+                    || pods(explanation).stream()
+                            .noneMatch(each -> each.podPath().equals(pod.path()))) {
+                continue;
+            }
+            List<List<?>> answers =
+                    commands.explain(new Target(pod.namespace(), "pod", pod.name())).printed().pods().stream()
+                            .flatMap(Agreement::verdicts)
+                            .<List<?>>map(Agreement::causeAndFix)
+                            .toList();
+            if (!Expectation.isProvisional(problem) && !answers.contains(causeAndFix(problem))) {
+                found.add("the namespace's entry has " + causeAndFix(problem) + ", but its pod has " + answers);
+            }
+        }
+    }
+
+    private static List<?> causeAndFix(Problem problem) {
+        return List.of(problem.id(), problem.cause(), problem.edits());
     }
 
     /** A new pod without a node may have the name of an earlier one. */

@@ -12,6 +12,7 @@ import io.kubepods.plugin.fetch.LogSource;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.plugin.fix.EntryFixes;
 import io.kubepods.plugin.fix.FixCollector;
 import java.io.IOException;
 import java.time.Instant;
@@ -40,9 +41,10 @@ record Commands(Collector collector, LogSource logs) {
 
     Overview overview(Selection selection) throws IOException, InterruptedException {
         Snapshot snapshot = collector.overview(selection, logs);
-        return Overview.of(
-                snapshot,
-                selection,
-                selection.node().isEmpty() ? null : NodeSummary.of(selection.node(), snapshot, incidents("")));
+        return new EntryFixes(collector, logs)
+                .addTo(Overview.of(
+                        snapshot,
+                        selection,
+                        selection.node().isEmpty() ? null : NodeSummary.of(selection.node(), snapshot, incidents(""))));
     }
 }

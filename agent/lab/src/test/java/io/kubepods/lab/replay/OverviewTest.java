@@ -1,6 +1,7 @@
 package io.kubepods.lab.replay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.GoldenFile;
@@ -10,10 +11,12 @@ import io.kubepods.lab.Lab;
 import io.kubepods.lab.exam.Trouble;
 import io.kubepods.plugin.answers.Overview;
 import io.kubepods.plugin.fetch.Selection;
+import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.print.PluginTexts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +91,31 @@ class OverviewTest {
                                 + each.affected().stream().map(ObjectRef::name).toList())
                         .sorted()
                         .toList());
+    }
+
+    /** An alert names the pod, and may be read after the fix. */
+    @Test
+    void aDeletedPodKnowsThatItsWorkloadWasFixed() throws Exception {
+        String namespace = "oom-fixed-by-rollout";
+        Set<String> seen = new TreeSet<>();
+        List<String> answers = new ArrayList<>();
+        watch("on-call", (plain, now) -> {
+            List<String> pods = plain.cluster.all("pods").stream()
+                    .filter(pod -> Api.namespace(pod).equals(namespace))
+                    .map(Api::name)
+                    .toList();
+            seen.addAll(pods);
+            for (String deleted : seen.stream()
+                    .filter(pod -> !pods.isEmpty() && !pods.contains(pod))
+                    .toList()) {
+                Commands commands = new Commands(plain.collector, plain.cluster);
+                answers.add(PluginTexts.of(
+                        commands.explain(Target.parse(deleted, namespace)).printed(), now));
+            }
+        });
+
+        assertTrue(answers.get(0).matches("(?s).*OOM-killed.*The template has changed since.*"), answers.get(0));
+        assertFalse(answers.get(0).contains("Raise limits.memory"), answers.get(0));
     }
 
     /** The recordings have no Services, so each workload gets one for the port of its probe. */

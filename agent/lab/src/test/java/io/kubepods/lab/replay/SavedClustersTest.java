@@ -9,6 +9,7 @@ import io.kubepods.diagnosis.Trait;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.TopReport;
 import io.kubepods.plugin.check.PluginCatalogue;
+import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.print.PluginTexts;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -67,7 +69,22 @@ class SavedClustersTest {
     private static void add(String subject, List<Problem> problems, Set<String> all) {
         problems.stream()
                 .filter(each -> !PluginCatalogue.has(each, Trait.FOLLOWS_PODS))
+                .filter(each -> !each.id().equals("differs_from_template")) // top fetches no templates
                 .forEach(each -> all.add(subject + " " + each.id()));
+    }
+
+    /** A part after "!" must be missing. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            namespace-fix-ignores-the-autoscaler   |        | minAllowed~!raise limits.memory from
+            namespace-fix-ignores-the-autoscaler   | node-1 | minAllowed~!raise limits.memory from
+            evictions-of-three-pods-told-as-one    | node-1 | 3 pods, the last being~!3 times
+            full-volume-before-the-last-fatal-line |        | 1 cause of trouble~ran out of disk space~enlarge the volume~!Fix the error
+            """)
+    void theOverviewHasTheCauseAndTheFix(String folder, @Nullable String node, String parts) throws Exception {
+        Selection selection = node == null ? new Selection("shop", "", "") : new Selection("", "", node);
+
+        assertHas(parts, PluginTexts.of(new SavedCluster(OWN.resolve(folder)).commands.overview(selection), selection));
     }
 
     /** A part after "!" must be missing. */
@@ -90,8 +107,11 @@ class SavedClustersTest {
             all-containers-end-with-255    | dns      | its node or the container runtime restarted
             """)
     void theAnswerHasTheCause(String folder, String name, String parts) throws Exception {
-        String text =
-                new SavedCluster(OWN.resolve(folder)).explain("shop", name).replaceAll("\\s+", " ");
+        assertHas(parts, new SavedCluster(OWN.resolve(folder)).explain("shop", name));
+    }
+
+    private static void assertHas(String parts, String answer) {
+        String text = answer.replaceAll("\\s+", " ");
         for (String part : parts.split("~", -1)) {
             assertEquals(!part.startsWith("!"), text.contains(part.replaceFirst("^!", "")), part + " in " + text);
         }

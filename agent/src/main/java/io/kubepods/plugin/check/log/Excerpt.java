@@ -170,13 +170,13 @@ public final class Excerpt {
                 .flatMap(each -> each);
     }
 
-    /** Returns the resource that the last of the worst errors since this time is about. */
+    /** Returns the resource that a fatal error since this time is about. Without one, the last error decides. */
     Optional<Exhaustion> exhaustion(Instant since) {
-        return Stream.concat(withLevel(Level.FATAL), withLevel(Level.ERROR))
-                .map(Message::line)
-                .filter(line -> !line.time().isBefore(since))
-                .findFirst()
-                .flatMap(line -> Exhaustion.in(line.text()));
+        Predicate<Message> isRecent = each -> !each.line.time().isBefore(since);
+        List<Message> fatal = withLevel(Level.FATAL).filter(isRecent).toList();
+        return (fatal.isEmpty() ? withLevel(Level.ERROR).filter(isRecent).limit(1) : fatal.stream())
+                .flatMap(each -> Exhaustion.in(each.line.text()).stream())
+                .findFirst();
     }
 
     /**

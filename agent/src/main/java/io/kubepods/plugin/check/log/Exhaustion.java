@@ -6,6 +6,7 @@ import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.checks.ends.ExitCodes;
 import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
 import io.kubepods.measure.needs.Resource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -27,10 +28,8 @@ enum Exhaustion {
     DOTNET_HEAP(
             "System\\.OutOfMemoryException",
             ".NET ran out of heap",
-            Raise.limit(Resource.MEMORY)
-                    .between(
-                            "Raise",
-                            ", of which the heap gets 75 % by default. If the heap fills again, look for a leak.")),
+            Raise.limit(Resource.MEMORY),
+            new Step.Advice("The heap gets 75 % of the limit by default. If the heap fills again, look for a leak.")),
     THREADS(
             "unable to create (new )?native thread|failed to create new OS thread|fatal error: newosproc|can't start new thread|can(not|'t) fork"
                     + "|(pthread_create|fork)\\b.{0,60}Resource temporarily unavailable",
@@ -57,7 +56,7 @@ enum Exhaustion {
     final String title;
 
     @SuppressWarnings("ImmutableEnumChecker") // steps are records without a changeable part
-    final Step fix;
+    final List<Step> fix;
 
     private final Pattern message;
 
@@ -65,10 +64,10 @@ enum Exhaustion {
         this(message, title, new Step.Advice(advice));
     }
 
-    Exhaustion(String message, String title, Step fix) {
+    Exhaustion(String message, String title, Step... fix) {
         this.message = Pattern.compile(message, Pattern.CASE_INSENSITIVE);
         this.title = title;
-        this.fix = fix;
+        this.fix = List.of(fix);
     }
 
     Cause cause() {

@@ -52,10 +52,7 @@ public record ProbeFix(
         boolean wasRefused = failure != null && Probe.wasRefused(failure);
         boolean isStarting = probe.times().isStartup() || (isAtStart && wasRefused);
         Optional<String> mismatch = Optional.ofNullable(failure).flatMap(Probe::mismatch);
-        Optional<Problem> slow = ProbeFailed.slowness(seen.problems)
-                .filter(each -> timedOut
-                        || failure == null
-                        || ((isStarting || wasRefused) && each.has(Trait.STEADY_THROTTLING)));
+        Optional<Problem> slow = slowness(isStarting);
         if (wasRefused && listensOnlyOnLoopback()) {
             return problem.evidence(seen.listeners())
                     .fix("Let the program listen on 0.0.0.0. The kubelet and Services use the pod's address.");
@@ -99,6 +96,18 @@ public record ProbeFix(
                 wasRefused
                         ? "Nothing accepts the probe's connection. Check its port, and that the program listens on 0.0.0.0 and not only on 127.0.0.1."
                         : "Read its log to see why it fails the probe, and check the probe's port, path or command.");
+    }
+
+    /** Returns the problem that has made the container too slow for this failure. */
+    public Optional<Problem> slowness(boolean isStarting) {
+        boolean wasRefused = failure != null && Probe.wasRefused(failure);
+        // The command of an exec probe may have a timeout of its own, and then reports it in any words.
+        boolean mayHaveGivenUp = probe.spec().has("exec") && !wasRefused;
+        return ProbeFailed.slowness(seen.problems)
+                .filter(each -> failure == null
+                        || Probe.timedOut(failure)
+                        || (mayHaveGivenUp && each.severity() >= Problem.WARNING)
+                        || ((isStarting || wasRefused) && each.has(Trait.STEADY_THROTTLING)));
     }
 
     private Problem.Builder ofSlowness(Problem.Builder problem, Problem cause, boolean isStarting) {
@@ -217,7 +226,7 @@ public record ProbeFix(
                 .toList();
     }
 
-    private static boolean isLoopback(String address) {
+    public static boolean isLoopback(String address) {
         return address.startsWith("127.") || address.startsWith("[::1]");
     }
 

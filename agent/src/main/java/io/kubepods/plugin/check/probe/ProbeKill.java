@@ -135,7 +135,7 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
         Event failure = (own.isEmpty() ? earlier : own).newest().orElse(null);
         Problem.Builder problem = Problem.titled(verb + " because its " + probe.type() + " probe failed")
                 .id(ID)
-                .evidence(failure == null ? kill.sentence(now) : failure.sentence(now))
+                .evidence(failure == null ? kill.quote(now) : failure.quote(now))
                 .evidence(probe.settings());
         boolean isAtStart = probe.exists()
                 && !spec.has("startupProbe")

@@ -60,7 +60,7 @@ public record PendingClaim(String name, Described claim) {
         problem.evidence(claim.events()
                 .where(event ->
                         hasFailed() ? event.isWarning() : !event.reason().startsWith("WaitFor"))
-                .sentence(now));
+                .quote(now));
         if (lacksClass || !nearest.isEmpty()) {
             return problem.fix((lacksClass ? "Create the StorageClass" : "Provide a PersistentVolume that fits")
                     + ", or create the claim again with other settings."

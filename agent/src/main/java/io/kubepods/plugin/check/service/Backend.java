@@ -27,6 +27,8 @@ public record Backend(ObjectRef workload, JsonNode labels, List<Port> ports, Lis
     public enum State {
         READY,
         RESTARTED,
+        /** All its containers run. */
+        UNREADY,
         DOWN,
         NO_PODS
     }
@@ -44,7 +46,12 @@ public record Backend(ObjectRef workload, JsonNode labels, List<Port> ports, Lis
 
     public static Backend of(ApiPod pod) {
         State ifReady = pod.restarts() == 0 || pod.isOlder(pod.readySince(), STEADY) ? State.READY : State.RESTARTED;
-        return of(workloadOf(pod), pod.json(), pod.isReady() && !pod.isDeleted() ? ifReady : State.DOWN);
+        boolean runs = text(pod.status(), "phase").equals("Running")
+                && objects(pod.status(), "containerStatuses")
+                        .allMatch(each -> each.path("state").has("running"));
+        State otherwise = runs ? State.UNREADY : State.DOWN;
+        State state = pod.isReady() ? ifReady : otherwise;
+        return of(workloadOf(pod), pod.json(), pod.isDeleted() ? State.DOWN : state);
     }
 
     public static Backend withoutPods(Controller workload) {
@@ -76,6 +83,11 @@ public record Backend(ObjectRef workload, JsonNode labels, List<Port> ports, Lis
 
     public boolean isReady() {
         return state == State.READY || state == State.RESTARTED;
+    }
+
+    boolean isProbedAt(String number) {
+        return probedPorts.stream()
+                .anyMatch(each -> port(each).map(Port::number).orElse(each).equals(number));
     }
 
     Optional<Port> port(String target) {

@@ -77,7 +77,7 @@ public final class NeededService {
 
     private static boolean isBroken(Service service, Services services) {
         List<Backend> backends = services.behind(service);
-        return (!backends.isEmpty() && backends.stream().noneMatch(each -> each.state() == Backend.State.READY))
+        return (!backends.isEmpty() && backends.stream().noneMatch(service::reaches))
                 || new ServiceProblems(service, services)
                         .find()
                         .filter(each -> !each.isNote())

@@ -15,8 +15,10 @@ import tools.jackson.databind.JsonNode;
  *
  * @param selector empty if something else provides its endpoints
  * @param address its cluster IP, or None
+ * @param publishesUnready its {@code publishNotReadyAddresses}
  */
-public record Service(ObjectRef ref, List<Requirement> selector, String address, List<Port> ports) {
+public record Service(
+        ObjectRef ref, List<Requirement> selector, String address, List<Port> ports, boolean publishesUnready) {
     /** @param target a number or a name */
     public record Port(String target, String protocol) {}
 
@@ -30,7 +32,13 @@ public record Service(ObjectRef ref, List<Requirement> selector, String address,
                         .map(port -> new Port(
                                 port.path("targetPort").asString(text(port, "port")),
                                 port.path("protocol").asString("TCP")))
-                        .toList());
+                        .toList(),
+                spec.path("publishNotReadyAddresses").asBoolean(false));
+    }
+
+    /** True if this backend is an endpoint that can answer. */
+    boolean reaches(Backend backend) {
+        return backend.state() == Backend.State.READY || (publishesUnready && backend.state() == Backend.State.UNREADY);
     }
 
     public boolean selects(JsonNode labels) {

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.plugin.check.probe.ProbeFix;
 import io.kubepods.plugin.objects.Requirement;
 import java.util.Comparator;
 import java.util.List;
@@ -129,6 +130,14 @@ public record ServiceProblems(Service service, Services all) {
         if (declared == null && !port.target().matches("\\d+")) {
             return Optional.of(problem);
         }
+        // A name finds only a port with the same protocol (FindPort of pkg/api/v1/pod/util.go, 1.34).
+        if (declared != null
+                && declared.name().equals(port.target())
+                && !declared.protocol().equals(port.protocol())) {
+            return Optional.of(problem.title(service + " has the protocol " + port.protocol() + ", but the pods' port "
+                            + port.target() + " has " + declared.protocol())
+                    .fix("Give both ports the same protocol."));
+        }
         if (!port.protocol().equals("TCP")) {
             // Many specs leave out the protocol of a UDP port, so only a probe shows that it is TCP.
             boolean isTcp = declared != null
@@ -143,10 +152,7 @@ public record ServiceProblems(Service service, Services all) {
         String number = declared == null ? port.target() : declared.number();
         List<String> listening = all.listening().getOrDefault(backend.workload(), List.of());
         if (!listening.isEmpty()) {
-            return Optional.of(problem.withoutEvidence()
-                            .evidence("A pod of " + name(backend) + " listens only on " + HumanUnits.listed(listening)
-                                    + "."))
-                    .filter(unused -> listening.stream().noneMatch(each -> each.endsWith(":" + number)));
+            return bySockets(problem, backend, number, listening);
         }
         // Operators often declare only the port of their probes.
         boolean usesOthers = declared == null
@@ -160,6 +166,25 @@ public record ServiceProblems(Service service, Services all) {
                         .suspicion("The pods' probes use another port too. Whether they also listen on " + number
                                 + " is not known."))
                 .filter(unused -> usesOthers);
+    }
+
+    private Optional<Problem.Builder> bySockets(
+            Problem.Builder problem, Backend backend, String number, List<String> listening) {
+        problem.withoutEvidence()
+                .evidence("A pod of " + name(backend) + " listens only on " + HumanUnits.listed(listening) + ".");
+        if (listening.stream().noneMatch(each -> each.endsWith(":" + number))) {
+            return Optional.of(problem);
+        }
+        // Any other open port may be that of a mesh's proxy, which forwards to the loopback address.
+        boolean isReachable = listening.stream()
+                .filter(each -> !ProbeFix.isLoopback(each))
+                .map(each -> each.substring(each.lastIndexOf(':') + 1))
+                .anyMatch(open -> open.equals(number) || !backend.isProbedAt(open));
+        return isReachable
+                ? Optional.empty()
+                : Optional.of(
+                        problem.title(service + " cannot reach port " + number + ", which is open only inside its pods")
+                                .fix("Let the program listen on 0.0.0.0."));
     }
 
     private static String name(Backend backend) {

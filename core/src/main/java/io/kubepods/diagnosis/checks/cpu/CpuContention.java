@@ -14,6 +14,7 @@ import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
+import io.kubepods.diagnosis.checks.host.CpuHog;
 import io.kubepods.diagnosis.checks.host.CpuStolen;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
@@ -41,8 +42,13 @@ public final class CpuContention implements Check {
                                 + " Neither does throttling. If steal time explains the wait, that is reported instead.",
                         "Raise `requests.cpu`, which decides its share of a busy node, or limit the pods that use more than they request.",
                         Set.of(ListenOverflows.class))
-                .with(Trait.SLOWS_PROGRAM, Trait.OF_NODE)
+                .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE)
                 .alerts(TRIGGER);
+    }
+
+    @Override
+    public Class<? extends Check> culprit() {
+        return CpuHog.class;
     }
 
     @Override

@@ -24,6 +24,6 @@ final class ExecProbeEvidence {
                         + HumanUnits.percent(share) + " of its CPU time.")
                 .fix(
                         "Use a cheaper probe, such as httpGet or tcpSocket, or run it less often with a higher periodSeconds.")
-                .then(Raise.limit(Resource.CPU).between("If the probe must stay and is too slow, raise", "."));
+                .then(Raise.limit(Resource.CPU).when(Raise.When.IF_NOT_ENOUGH));
     }
 }

@@ -61,8 +61,8 @@ public final class ThrottledInBursts implements Check {
             return Result.FINE;
         }
         if (isOwnWarning || (!isTooEarly && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS))) {
-            Problem.Builder problem = problem(byOwn, cpu, own)
-                    .fix(Raise.limit(Resource.CPU).between("Raise", ", so that it covers the bursts."));
+            Problem.Builder problem =
+                    problem(byOwn, cpu, own).fix(Raise.limit(Resource.CPU)).then("The limit must cover the bursts.");
             return Result.of(
                     ExecProbeEvidence.addTo(RuntimeEvidence.addToThrottling(problem, facts.measured(), own), cpu));
         }

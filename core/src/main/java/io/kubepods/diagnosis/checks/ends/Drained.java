@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import java.util.Objects;
@@ -12,7 +13,8 @@ public final class Drained implements Check {
 
     @Override
     public Kind kind() {
-        return new Kind("drained", Scope.END, "The pod was removed through the eviction API.", FIX);
+        return new Kind("drained", Scope.END, "The pod was removed through the eviction API.", FIX)
+                .with(Trait.SHARED_BY_NODE);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.termination.Shortage;
 import io.kubepods.ends.termination.Termination;
@@ -24,6 +25,7 @@ public final class Evicted implements Check {
                         Scope.END,
                         "The kubelet ended the pod, because the node was short of memory, disk space or process ids, or the pod used more storage than its limit.",
                         "Give each pod requests that cover its use. For memory, `explain` names the pods that grew.")
+                .with(Trait.SHARED_BY_NODE)
                 .alerts(Trigger.at(Alert.EVICTED, 1));
     }
 

@@ -8,6 +8,7 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
+import io.kubepods.diagnosis.checks.host.MemoryHog;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
@@ -26,8 +27,13 @@ public final class NodeOomKilled implements Check {
                                 + " memory before the kubelet could evict a pod.",
                         "Raise the pods' `requests.memory` to what they use, and limit those that grew.",
                         OomEvidence.EXPLAINS)
-                .with(Trait.OF_NODE)
+                .with(Trait.SHARED_BY_NODE, Trait.OF_NODE)
                 .alerts(Trigger.at(Alert.NODE_OOM_VICTIM, 1));
+    }
+
+    @Override
+    public Class<? extends Check> culprit() {
+        return MemoryHog.class;
     }
 
     @Override

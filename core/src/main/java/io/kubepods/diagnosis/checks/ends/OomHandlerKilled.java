@@ -5,6 +5,7 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
+import io.kubepods.diagnosis.checks.host.MemoryHog;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Killer;
 import io.kubepods.ends.termination.Termination;
@@ -28,8 +29,13 @@ public final class OomHandlerKilled implements Check {
                         "Read the handler's log. If the node was short of memory, raise the pods' `requests.memory` to what they use. Otherwise change the"
                                 + " handler's settings.",
                         OomEvidence.EXPLAINS)
-                .with(Trait.MAY_BE_UNPROVEN)
+                .with(Trait.SHARED_BY_NODE, Trait.MAY_BE_UNPROVEN)
                 .alerts(Trigger.CRASH_LOOP);
+    }
+
+    @Override
+    public Class<? extends Check> culprit() {
+        return MemoryHog.class;
     }
 
     @Override

@@ -6,6 +6,7 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Step;
@@ -19,12 +20,14 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.PodMemoryLimit;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 public final class OomKilled implements Check {
     public static final String ID = "oom_killed";
 
-    private static final String AGAIN = ". If it is killed again, find out what fills the memory.";
+    private static final String AGAIN = "If it is killed again, find out what fills the memory.";
 
     /** Workers that are killed within a shorter time are no loop. The kubelet waits so long before a second restart. */
     private static final Duration SEPARATE_KILLS = Duration.ofSeconds(10);
@@ -76,7 +79,9 @@ public final class OomKilled implements Check {
 
         return switch (oom.cause()) {
             case CONTAINER_LIMIT ->
-                Problem.titled("OOM-killed at its memory limit" + limit).fix(raise(oom, "Raise", AGAIN));
+                Problem.titled("OOM-killed at its memory limit" + limit)
+                        .fix(raise(oom, Raise.When.NOW))
+                        .then(AGAIN);
             case POD_LIMIT -> atPodLimit(oom, limit);
             case INNER_LIMIT ->
                 Problem.titled("OOM kill at a memory limit" + limit + " inside the container")
@@ -97,22 +102,32 @@ public final class OomKilled implements Check {
     private static Problem.Builder atPodLimit(OomIncident oom, String limit) {
         Problem.Builder problem = Problem.titled("OOM-killed at the pod's memory limit" + limit);
         if (!Value.isNumber(oom.unattributedBytes())) {
-            return problem.fix(raise(oom, "Raise", AGAIN));
+            return problem.fix(raise(oom, Raise.When.NOW)).then(AGAIN);
         }
         return problem.evidence(
                         bytes(oom.unattributedBytes()) + " of that are files of earlier containers in memory volumes.")
-                .fix(raise(oom, "Delete these files, or raise", "."));
+                .fix(reduceOrRaise("Delete these files.", oom));
     }
 
-    /** Raises the limit that was hit. */
-    static Step raise(OomIncident oom, String lead, String rest) {
+    static List<Step> reduceOrRaise(String reduce, OomIncident oom) {
+        return Stream.concat(Stream.of(new Step.Advice(reduce)), raise(oom, Raise.When.IF_NEEDED).stream())
+                .toList();
+    }
+
+    /** Raises the limit that was hit, and the pod's limit if it is as low. */
+    private static List<Step> raise(OomIncident oom, Raise.When when) {
         String source = oom.limitSource();
-        if (source.startsWith(OomIncident.OWN_LIMIT)) {
-            return Raise.limit(Resource.MEMORY).between(lead, source.substring(OomIncident.OWN_LIMIT.length()) + rest);
+        Raise own = Raise.limit(Resource.MEMORY).when(when);
+        for (PodMemoryLimit ofPod : PodMemoryLimit.values()) {
+            if (source.equals(ofPod.setting())) {
+                return List.of(Raise.podMemory(ofPod, when));
+            } else if (source.equals(OomIncident.ownLimitAnd(ofPod))) {
+                return List.of(own, new Step.Advice("Also raise " + ofPod.setting() + "."));
+            }
         }
-        if (source.equals(PodMemoryLimit.POD_LEVEL.setting())) {
-            return Raise.podLimit(Resource.MEMORY).between(lead, rest);
-        }
-        return new Step.Advice(lead + " " + (source.isEmpty() ? "the limit" : source) + rest);
+        return List.of(
+                source.equals(OomIncident.OWN_LIMIT)
+                        ? own
+                        : new Step.Advice(FixWords.lead(when) + " " + (source.isEmpty() ? "the limit" : source) + "."));
     }
 }

@@ -76,14 +76,14 @@ final class OomParts {
     private static void blameFiles(Problem.Builder problem, List<String> volumes, boolean isMapped, OomIncident oom) {
         if (isMapped) {
             problem.evidence("The killed process had mapped most of the shared memory.")
-                    .fix(OomKilled.raise(oom, "Let it use less shared memory, or raise", "."));
+                    .fix(OomKilled.reduceOrRaise("Let it use less shared memory.", oom));
         } else if (volumes.isEmpty()) {
             problem.evidence("Files in tmpfs, such as /dev/shm, and shared memory count against the limit.")
-                    .fix(OomKilled.raise(oom, "Let it keep less there, or raise", "."));
+                    .fix(OomKilled.reduceOrRaise("Let it keep less there.", oom));
         } else {
             String which = (volumes.size() == 1 ? "volume " : "volumes ") + listed(volumes);
             problem.suspicion("Files in the memory " + which + " (emptyDir with medium: Memory) fill the limit.")
-                    .fix(OomKilled.raise(oom, "Let it keep less there, use a volume on disk, or raise", "."));
+                    .fix(OomKilled.reduceOrRaise("Let it keep less there, or use a volume on disk.", oom));
         }
     }
 }

@@ -46,7 +46,8 @@ final class ShortageEvidence {
         }
         if (shortage.hasClearSuspect()) {
             return problem.suspicion("This pod caused the shortage.")
-                    .fix(Raise.request(Resource.MEMORY).between("Raise", ", or find out what fills the memory."))
+                    .fix(Raise.request(Resource.MEMORY))
+                    .then("Or find out what fills the memory.")
                     .fixedBy(Problem.OWNER);
         }
         return problem.suspicion("This pod and the others caused the shortage together.")

@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.ends;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Termination;
@@ -20,6 +21,7 @@ public final class Stopped implements Check {
                         "Kubernetes stopped the pod or a container for another reason: a taint, a deadline, the node's shutdown or restart, a failed admission, a"
                                 + " lost sandbox or a failed postStart hook.",
                         "Read the pod's Events. For a lost sandbox or a restart of the node, look at the node and not at the pod.")
+                .with(Trait.SHARED_BY_NODE)
                 .alerts(Trigger.CRASH_LOOP);
     }
 

@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.cores;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.PodResources;
 import java.time.Duration;
@@ -25,12 +26,13 @@ public final class CpuHog implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "cpu_hog",
-                Scope.POD,
-                "Other pods wait for CPUs, and this pod uses at least twice its request. The excess over its request must be at least 250m, and at least a"
-                        + " quarter of the node's CPU use. Pods that are half as far above their own requests do not count as victims."
-                        + " A container does not count in its first minute.",
-                FIX);
+                        "cpu_hog",
+                        Scope.POD,
+                        "Other pods wait for CPUs, and this pod uses at least twice its request. The excess over its request must be at least 250m, and at least a"
+                                + " quarter of the node's CPU use. Pods that are half as far above their own requests do not count as victims."
+                                + " A container does not count in its first minute.",
+                        FIX)
+                .with(Trait.HARMS_NODE);
     }
 
     @Override

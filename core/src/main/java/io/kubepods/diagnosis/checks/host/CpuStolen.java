@@ -34,7 +34,7 @@ public final class CpuStolen implements Check {
                                 + " (steal time). It is not reported for a container that is ready and idle.",
                         FIX,
                         Set.of(ListenOverflows.class))
-                .with(Trait.SLOWS_PROGRAM)
+                .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM)
                 .alerts(CpuContention.TRIGGER);
     }
 

@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.host;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.measure.host.Host;
 import io.kubepods.measure.node.Measurements;
@@ -16,10 +17,11 @@ public final class DiskHog implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "disk_hog",
-                Scope.POD,
-                "Other pods wait for a disk that is busy at least half of the time, and this pod causes two thirds of its load.",
-                FIX);
+                        "disk_hog",
+                        Scope.POD,
+                        "Other pods wait for a disk that is busy at least half of the time, and this pod causes two thirds of its load.",
+                        FIX)
+                .with(Trait.HARMS_NODE);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
 import io.kubepods.ends.termination.Shortage;
 import io.kubepods.ends.termination.Termination;
@@ -33,12 +34,13 @@ public final class MemoryHog implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "memory_hog",
-                Scope.POD,
-                "The pod holds at least 50 % more memory than it requests, without page cache. It is the main cause of a shortage for which other"
-                        + " pods wait now, or were evicted or OOM-killed in the last ten minutes. After such an end, it is reported even if it has"
-                        + " freed the memory.",
-                FIX);
+                        "memory_hog",
+                        Scope.POD,
+                        "The pod holds at least 50 % more memory than it requests, without page cache. It is the main cause of a shortage for which other"
+                                + " pods wait now, or were evicted or OOM-killed in the last ten minutes. After such an end, it is reported even if it has"
+                                + " freed the memory.",
+                        FIX)
+                .with(Trait.HARMS_NODE);
     }
 
     @Override

@@ -33,7 +33,8 @@ public final class LeftoverFiles implements Check {
                 Problem.titled("old files take " + bytes(files) + " of the pod's memory limit of " + limit(limit))
                         .severity(60.0 * Math.min(files, limit) / Math.max(1, limit))
                         .evidence("Earlier containers wrote them to memory volumes, which a restart does not empty.")
-                        .fix(Raise.podMemory(PodMemoryLimit.of(facts.spec()), "Delete them, or raise", "."))
+                        .fix("Delete them.")
+                        .then(Raise.podMemory(PodMemoryLimit.of(facts.spec()), Raise.When.IF_NEEDED))
                         .lacks(Problem.MEMORY));
     }
 }

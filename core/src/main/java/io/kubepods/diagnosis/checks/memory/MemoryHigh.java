@@ -14,6 +14,7 @@ import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.host.DiskHog;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Reclaim;
+import java.util.List;
 import java.util.Set;
 
 public final class MemoryHigh implements Check {
@@ -49,14 +50,7 @@ public final class MemoryHigh implements Check {
                 .evidence(shortage.cost())
                 .evidence(shortage.use())
                 .evidence(origin(amounts))
-                .fix(
-                        amounts.limit() == null
-                                ? new Step.Advice(
-                                        "Let it use less, or set limits.memory and an equal requests.memory. Then it gets no memory.high.")
-                                : Raise.limit(Resource.MEMORY)
-                                        .between(
-                                                "Raise",
-                                                ", or raise requests.memory to the limit. Then it gets no memory.high."))
+                .fix(fix(amounts.limit() != null))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }
@@ -66,5 +60,15 @@ public final class MemoryHigh implements Check {
                 amounts.limit() == null ? "the node's allocatable memory" : "its limit of " + limit(amounts.limit());
         return "The kubelet sets memory.high between its request and " + top
                 + ", by its memoryThrottlingFactor. Above it, the kernel slows the container down instead of killing it.";
+    }
+
+    private static List<Step> fix(boolean hasLimit) {
+        String effect = " Then it gets no memory.high.";
+        return hasLimit
+                ? List.of(
+                        Raise.limit(Resource.MEMORY),
+                        new Step.Advice("Or raise requests.memory to the limit." + effect))
+                : List.of(new Step.Advice(
+                        "Let it use less, or set limits.memory and an equal requests.memory." + effect));
     }
 }

@@ -11,12 +11,14 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.MemoryBound;
 import io.kubepods.model.runtime.RuntimeSettings;
 import java.util.Objects;
@@ -69,9 +71,16 @@ public final class MemoryNearLimit implements Check {
         }
         return Result.of(problem.severity(60 * Math.min(1, share))
                 .evidence(parts(memory))
-                .fix(Raise.limit(Resource.MEMORY))
+                .fix(fix(facts.measured().runtimeOrUnknown().heap(), limit))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
+    }
+
+    private static Step fix(@Nullable Heap heap, long limit) {
+        return heap != null && heap.isWholeRuntime() && heap.mayFollow(limit) && heap.bytes() > heap.fittingBytes(limit)
+                ? new Step.Advice("Set " + heap.optionFor(heap.fittingBytes(limit), limit)
+                        + ". As long as that option follows the limit, the program may fill a higher one too.")
+                : Raise.limit(Resource.MEMORY);
     }
 
     private static boolean wasOomKilled(Facts facts) {

@@ -11,6 +11,7 @@ import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.host.DiskHog;
+import io.kubepods.diagnosis.checks.host.MemoryHog;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.Reclaim;
 import java.util.Comparator;
@@ -33,7 +34,12 @@ public final class NodeMemoryShort implements Check {
                                 + " The machine is full, or all pods together have reached their limit.",
                         "Free memory on the node. Give pods requests that cover what they use, and reserve enough for the system.",
                         Set.of(IoWait.class, DiskHog.class, CpuContention.class, ListenOverflows.class))
-                .with(Trait.SLOWS_PROGRAM, Trait.OF_NODE);
+                .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE);
+    }
+
+    @Override
+    public Class<? extends Check> culprit() {
+        return MemoryHog.class;
     }
 
     @Override

@@ -41,7 +41,8 @@ public final class PodMemoryNearLimit implements Check {
         return Result.of(Problem.titled("at " + percent(share) + " of the pod's memory limit of " + limit(limit))
                 .severity(60 * Math.min(1, share))
                 .evidence(users.sentence(pod.workingSetBytes(), "in its working set"))
-                .fix(Raise.podMemory(source, "Find out what fills the memory, or raise", "."))
+                .fix("Find out what fills the memory.")
+                .then(Raise.podMemory(source, Raise.When.IF_NEEDED))
                 .lacks(Problem.MEMORY));
     }
 }

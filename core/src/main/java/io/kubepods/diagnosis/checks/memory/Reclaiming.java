@@ -20,6 +20,7 @@ import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.Reclaim;
 import io.kubepods.model.kubelet.PodMemoryLimit;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -109,14 +110,16 @@ public final class Reclaiming implements Check {
         return facts.spec().hasOwnMemoryLimit(facts.measured().container());
     }
 
-    private static Step raise(Facts facts, MemoryShortage shortage, boolean isOwn) {
+    private static List<Step> raise(Facts facts, MemoryShortage shortage, boolean isOwn) {
         if (isOwn) {
-            return Raise.limit(Resource.MEMORY);
+            return List.of(Raise.limit(Resource.MEMORY));
         }
         boolean isOwnNext = facts.spec().hasOwnMemoryLimit(facts.measured().container())
                 && shortage.isNear(shortage.reclaim().amounts().limit());
-        return Raise.podMemory(
-                PodMemoryLimit.of(facts.spec()), "Raise", isOwnNext ? " and the container's limits.memory." : ".");
+        Step ofPod = Raise.podMemory(PodMemoryLimit.of(facts.spec()), Raise.When.NOW);
+        return isOwnNext
+                ? List.of(ofPod, new Step.Advice("Also raise the container's limits.memory."))
+                : List.of(ofPod);
     }
 
     private static boolean causesThrottling(MemoryShortage shortage) {

@@ -29,23 +29,23 @@ public final class HeapFixes {
     /**
      * Doubles a full heap, as far as the limit allows.
      *
-     * @param more sentences to append
+     * @param more advice that follows
      */
     public static Problem.Builder enlarge(Problem.Builder problem, Heap heap, @Nullable Long limit, String more) {
         if (heap.isPercentage()) {
-            return problem.fix(
-                    Raise.limit(Resource.MEMORY).between("Raise", ", of which the heap gets a share." + more));
+            return problem.fix(Raise.limit(Resource.MEMORY))
+                    .then("The heap gets a share of the limit.")
+                    .then(more);
         }
         long doubled = heap.bytes() + Math.max(heap.bytes(), LEAST_STEP);
         long larger = limit == null ? doubled : Math.min(doubled, heap.fittingBytes(limit));
         if (larger < LEAST_FACTOR * heap.bytes()) {
-            return problem.fix(Raise.limit(Resource.MEMORY)
-                    .between(
-                            "Raise",
-                            ", and then " + heap.option() + ", because a larger heap does not fit yet." + more));
+            return problem.fix(Raise.limit(Resource.MEMORY))
+                    .then("Then raise " + heap.option() + ", because a larger heap does not fit yet.")
+                    .then(more);
         }
         Edit edit = edit(heap, larger, 0);
-        return problem.fix("Raise the heap" + edit.range() + "." + more, edit);
+        return problem.fix("Raise the heap" + edit.range() + ".", edit).then(more);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class HeapFixes {
             return problem.fix(lower + ".", edit);
         }
         if (fitting >= heap.bytes()) {
-            return problem.fix(raise(heap, limit, "."));
+            return problem.fix(raise(heap, limit));
         }
         if (heap.mayFollow(limit)) {
             return problem.fix(lower + ". A higher limit helps only if the option is not computed from it.", edit);
@@ -69,12 +69,12 @@ public final class HeapFixes {
             return problem.fix(
                     lower + ", or raise limits.memory to " + HumanUnits.limit(heap.fittingLimit()) + ".", edit);
         }
-        return problem.fix(raise(heap, limit, ". A smaller heap may not hold its data."));
+        return problem.fix(raise(heap, limit)).then("A smaller heap may not hold its data.");
     }
 
-    private static Raise raise(Heap heap, long limit, String rest) {
+    private static Raise raise(Heap heap, long limit) {
         Edit edit = Edit.of(
                 Resource.MEMORY.limitName, QuantityText.bytes(limit), QuantityText.bytes(heap.nextLimit(limit)));
-        return Raise.limit(Resource.MEMORY).between("Raise", rest).with(List.of(edit), Raise.Source.ESTIMATE);
+        return Raise.limit(Resource.MEMORY).with(List.of(edit), Raise.Source.ESTIMATE);
     }
 }

@@ -26,7 +26,7 @@ import java.util.Set;
 public final class HeapFull implements Check {
     public static final String ID = "heap_full";
 
-    private static final String THEN = " If the heap fills again, look for a leak. More CPU does not help.";
+    private static final String THEN = "If the heap fills again, look for a leak. More CPU does not help.";
 
     /** A JVM that uses more beside its default heap probably has a larger heap, from an option that cannot be seen. */
     private static final long MOST_BESIDE_HEAP = 320 << 20;
@@ -87,7 +87,7 @@ public final class HeapFull implements Check {
         }
         if (heap == null || runtime.nodeHeap() != null) {
             return Result.of(problem.fix(
-                    "Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and limits.memory if the larger heap does not fit."
+                    "Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and limits.memory if the larger heap does not fit. "
                             + THEN));
         }
         problem.evidence(heap.option() + " limits the heap to " + limit(heap.bytes()) + ".");
@@ -111,14 +111,14 @@ public final class HeapFull implements Check {
         long larger = Math.min(heap.fittingBytes(limit), limit - beside * 5 / 4);
         if (larger < 1.2 * bytes) {
             return problem.fix("Raise limits.memory to " + limit(2 * limit) + ", and set "
-                    + heap.optionFor(limit, 2 * limit) + "." + THEN);
+                    + heap.optionFor(limit, 2 * limit) + ". " + THEN);
         }
         String fixed = mayIgnoreLimit
                 ? ", or " + Heap.ofJvm(bytes, 0).optionFor(larger, limit) + " if the JVM does not see the limit"
                 : "";
         String options = heap.optionFor(larger, limit) + " " + INITIAL_SIZE;
         return problem.fix(
-                "Set " + options + fixed + "." + THEN,
+                "Set " + options + fixed + ". " + THEN,
                 mayIgnoreLimit
                         ? HeapFixes.edit(Heap.ofJvm(bytes, 0), larger, limit)
                         : Edit.of(heap.option(), null, options));

@@ -52,8 +52,8 @@ public final class RuntimeEvidence {
                             + heap.option() + " limits to " + limit(heap.bytes()) + ".")
                     .evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN)
                     .fix("Find out what takes memory outside the heap: " + suspects(runtime) + ".")
-                    .then(Raise.limit(Resource.MEMORY)
-                            .between("If it needs that much, raise", " or lower " + heap.option() + "."));
+                    .then(Raise.limit(Resource.MEMORY).when(Raise.When.IF_NEEDED))
+                    .then("Or lower " + heap.option() + ".");
         }
         RuntimeFacts.NodeHeap byNode = runtime.nodeHeap();
         if (byNode != null && Heap.ofJvm(byNode.bytes(), 0).isTooLargeFor(oom.limitBytes())) {
@@ -107,6 +107,6 @@ public final class RuntimeEvidence {
         return problem.evidence(subject
                         + " threads at once. That is too many for the limit: they use it up early in each period.")
                 .fix("Set " + option + "=" + advised + ".", Edit.of(option, null, option + "=" + advised))
-                .then(Raise.limit(Resource.CPU).between("If it is still throttled, raise", "."));
+                .then(Raise.limit(Resource.CPU).when(Raise.When.IF_NOT_ENOUGH));
     }
 }

@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.GrowthWords;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.PodDisk;
 import java.util.Set;
@@ -12,12 +13,13 @@ public final class FillsNodeDisk implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "fills_node_disk",
-                Scope.POD,
-                "The node is short of disk space or inodes, and this pod causes half of the growth, or uses a tenth of the disk more than"
-                        + " it requests. This check needs `--kubelet.stats`.",
-                "Let it write less or delete old files, or give it a PersistentVolumeClaim. Set `requests.ephemeral-storage` and"
-                        + " `limits.ephemeral-storage`.");
+                        "fills_node_disk",
+                        Scope.POD,
+                        "The node is short of disk space or inodes, and this pod causes half of the growth, or uses a tenth of the disk more than"
+                                + " it requests. This check needs `--kubelet.stats`.",
+                        "Let it write less or delete old files, or give it a PersistentVolumeClaim. Set `requests.ephemeral-storage` and"
+                                + " `limits.ephemeral-storage`.")
+                .with(Trait.HARMS_NODE);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kubepods.diagnosis.checks.storage;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.NodeDisk;
 import io.kubepods.measure.storage.PodDisk;
@@ -13,12 +14,18 @@ public final class NodeDiskShort implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                "node_disk_short",
-                Scope.POD,
-                "A disk of the node is within 3 % of the kubelet's eviction threshold for space or inodes, or its use grows steadily and"
-                        + " soon reaches it at this rate. A pod gets no verdict when the kubelet would first evict the pod that fills the disk, or when deleting images"
-                        + " probably helps. It is a note in its first minute. This check needs `--kubelet.stats`.",
-                "Free space on the node, or enlarge its disk.");
+                        "node_disk_short",
+                        Scope.POD,
+                        "A disk of the node is within 3 % of the kubelet's eviction threshold for space or inodes, or its use grows steadily and"
+                                + " soon reaches it at this rate. A pod gets no verdict when the kubelet would first evict the pod that fills the disk, or when deleting images"
+                                + " probably helps. It is a note in its first minute. This check needs `--kubelet.stats`.",
+                        "Free space on the node, or enlarge its disk.")
+                .with(Trait.SHARED_BY_NODE);
+    }
+
+    @Override
+    public Class<? extends Check> culprit() {
+        return FillsNodeDisk.class;
     }
 
     @Override

@@ -43,7 +43,7 @@ class ReclaimingTest {
             app mem=/48Mi                 | pod=9000            | …at its memory limit of 48Mi…Raise its limits.memory.
             pod mem=/48Mi; app            | pod=9000            | …at the pod's memory limit of 48Mi…Raise the pod's spec.resources.limits.memory.
             pod mem=/48Mi; app            | own=9000            | …at the pod's memory limit of 48Mi…Raise the pod's spec.resources.limits.memory.
-            pod mem=/48Mi; app mem=/48Mi  | pod=9000            | …Raise the pod's spec.resources.limits.memory and the container's limits.memory.
+            pod mem=/48Mi; app mem=/48Mi  | pod=9000            | …Raise the pod's spec.resources.limits.memory. Also raise the container's limits.memory.
             pod mem=/96Mi; app mem=/48Mi  | own=9000            | …Raise its limits.memory.
             app mem=/48Mi; log mem=/16Mi  | pod=9000 usage=20Mi | …Raise the containers' limits.memory…
             pod mem=/48Mi; app            | pod=9000 refaulted=0 | fine
