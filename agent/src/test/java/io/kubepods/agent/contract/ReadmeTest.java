@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.GoldenFile;
 import io.kubepods.agent.Sources;
+import io.kubepods.agent.cli.Options;
 import io.kubepods.agent.metrics.AllFamilies;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Family;
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Checks that the README's answer and the tables in the documentation match the code. {@code -Dgolden.update} rewrites them. */
 class ReadmeTest {
@@ -59,6 +62,23 @@ class ReadmeTest {
     void theTableOfMetricsIsTheCodes() throws IOException {
         String rows = AllFamilies.ofTheNode().map(ReadmeTest::row).collect(Collectors.joining());
         check(METRICS, "metrics", "| name | type | label | what |\n| --- | --- | --- | --- |\n" + rows);
+    }
+
+    @Test
+    void theTableOfFlagsIsTheCodes() throws IOException {
+        String rows = CommandSpec.forAnnotatedObject(new Options()).options().stream()
+                .map(ReadmeTest::row)
+                .collect(Collectors.joining());
+        check(Path.of("README.md"), "flags", "| flag | default | meaning |\n| --- | --- | --- |\n" + rows);
+    }
+
+    private static String row(OptionSpec flag) {
+        String value = flag.arity().max() == 0 ? "" : "=" + flag.paramLabel();
+        String byDefault = flag.defaultValue() == null ? "" : "`" + flag.defaultValue() + "`";
+        String meaning = String.join(" ", flag.description())
+                .replaceFirst(" Default: .*", "")
+                .replace("*", "\\*");
+        return "| `" + flag.longestName() + value + "` | " + byDefault + " | " + meaning + " |\n";
     }
 
     private static String row(Family<?> family) {

@@ -28,9 +28,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -258,10 +260,29 @@ class ProfilesTest {
             node.removeMemoryTroubleAndDrift();
             Count usual = count(node, "without them");
             assertTrue(usual.essential <= 1_500, usual::toString);
-            int delays = 110; // one container of each pod is throttled
-            assertTrue(troubled.alerts <= 4_600 + delays, troubled::toString);
-            assertTrue(usual.lean <= 9_000 + delays && usual.lean + usual.leanCadvisor < 13_500, usual::toString);
+            int alerts = 110; // one container of each pod is throttled
+            assertEquals(1, byManual("full") / (usual.full - alerts), 0.05);
+            assertEquals(1, byManual("lean") / (usual.lean - alerts), 0.05);
+            assertEquals(1, byManual("alerts") / (usual.alerts - alerts), 0.05);
+            assertEquals(1, byManual("essential") / (usual.essential - alerts), 0.05);
+            int delays = 110;
+            assertTrue(troubled.alerts <= 4_600 + delays + alerts, troubled::toString);
+            assertTrue(
+                    usual.lean <= 9_000 + delays + alerts && usual.lean + usual.leanCadvisor < 13_500, usual::toString);
         }
+    }
+
+    /** The formula of METRICS.md for 110 pods, each with one container that has limits and one that has none. */
+    private static double byManual(String profile) throws IOException {
+        MatchResult row = Pattern.compile("\\| `" + profile + "` \\| (\\d+) \\| (\\d+) \\| (\\d+) \\| (\\d+) \\|")
+                .matcher(Files.readString(Path.of("METRICS.md")))
+                .results()
+                .findFirst()
+                .orElseThrow();
+        int ofPod = IntStream.of(2, 3, 4)
+                .map(column -> Integer.parseInt(row.group(column)))
+                .sum();
+        return Integer.parseInt(row.group(1)) + 110 * ofPod;
     }
 
     @Test
@@ -303,8 +324,15 @@ class ProfilesTest {
     private static int count(NodeSampler sampler, String profile) throws IOException {
         try (AgentMetrics own =
                 new AgentMetrics(sampler, "1", List.of(), settings(profile).profile())) {
-            return metrics(sampler, settings(profile)).size()
-                    + ServedCounters.read(own, Format.TEXT).size();
+            List<Sample> all = new ArrayList<>(metrics(sampler, settings(profile)));
+            all.addAll(ServedCounters.read(own, Format.TEXT));
+            System.out.println(profile + ": "
+                    + all.stream()
+                            .collect(Collectors.groupingBy(
+                                    each -> each.label("pod").isEmpty() ? "node" : "pods " + each.label("container"),
+                                    TreeMap::new,
+                                    Collectors.counting())));
+            return all.size();
         }
     }
 
