@@ -12,7 +12,7 @@ groups:
       description: >-
         {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
         {{- else }}The kernel killed a process at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
-        {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only delays the next kill.{{ end }}
+        {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -24,7 +24,7 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps running out of memory.'
       description: >-
         It was killed {{ $value }} times at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
-        {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only delays the next kill.{{ end }}
+        {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}

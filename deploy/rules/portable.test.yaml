@@ -12,7 +12,7 @@ tests:
     - exp_labels: {alert: "oom_loop", problem: "oom_killed", cause: "container_limit", limit: "256Mi", setting: "limits.memory", recommended: "368Mi", leak: "true", namespace: "shop", pod: "p", container: "c", severity: critical}
       exp_annotations:
         summary: Container c of shop/p keeps running out of memory.
-        description: "It was killed 4 times at a memory limit of 256Mi (container_limit). Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. The agent recommends limits.memory: 368Mi. Run: kubectl kubepods explain p -n shop"
+        description: "It was killed 4 times at a memory limit of 256Mi (container_limit). Its memory grows steadily, so look for a leak. A higher limit only gains time. The agent recommends limits.memory: 368Mi. Run: kubectl kubepods explain p -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
   - {alertname: KubepodsOomLoop, eval_time: 6m}
 - interval: 1m

@@ -100,11 +100,23 @@ public record PodHarms(
                 .sorted()
                 .toList();
         boolean isLeak = problem.id().equals(OomKilled.ID) && OomKilled.suspectsLeak(last);
-        AlertLabels labels = labels(trigger, problem, cause(last), limit(last), isLeak);
+        AlertLabels labels = labels(trigger, named(problem, last), cause(last), limit(last), isLeak);
         return times.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new Harm(trigger, labels, uid, problem.severity(), Course.UNKNOWN, SpecLimits.NONE, times));
+    }
+
+    /** A record has the container's id until the status shows its exit. An alert gets the name instead, or no container. */
+    private Problem named(Problem problem, Termination end) {
+        OomIncident oom = end.oom();
+        if (oom == null || oom.hasName() || !oom.container().equals(problem.container())) {
+            return problem;
+        }
+        OomIncident named = pod == null ? oom : oom.named(pod);
+        return problem.toBuilder()
+                .container(named.hasName() ? named.container() : null, null)
+                .build();
     }
 
     private static boolean isOf(Problem problem, Termination end) {

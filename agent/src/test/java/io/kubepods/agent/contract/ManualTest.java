@@ -39,7 +39,7 @@ class ManualTest {
     private static final String FLAG = "(?<![\\w-])(--?[a-zA-Z][\\w.-]*)";
     /** Flags of other programs that the manual names without their command. */
     private static final Pattern FOREIGN_FLAG = Pattern.compile(
-            "--(set|set-string|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64)");
+            "--(set|set-string|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64)");
 
     private static final Map<String, Set<String>> HELP = new ConcurrentHashMap<>();
     private static final JsonNode VALUES = YAMLMapper.shared().readTree(text("deploy/chart/values.yaml"));

@@ -29,7 +29,7 @@ class ProblemsPageTest {
             | --- | --- |
             %s
 
-            - The worst problem comes first. Its `severity` is from 1 to 100, and is the `trouble` of its container in `top`.
+            - The worst problem comes first. Its `severity` is from 1 to 100. `top` shows it in the column `trouble`.
             - If one problem causes another, the consequence is named only in the evidence of its cause.
             - `top` leaves out deleted pods. `incidents` and `explain` still have their terminations.
             - "No problem found" covers only what was checked. A check that lacks its input is listed under "Not checked".
@@ -39,7 +39,7 @@ class ProblemsPageTest {
             | level | `severity` | meaning |
             | --- | --- | --- |
             | critical | from 70 | The pod is down, or was just killed again. |
-            | warning | from 20 | It was killed once, is not ready, or is held back. Or a limit is near, and no known bound comes first. |
+            | warning | from 20 | It was killed once, is not ready, or is held back. Or it is near a limit, and no setting such as `-Xmx` will stop it first. |
             | info | from 1 | It is held back a little, a termination was planned, or a setting is risky. |
             | note | 0 | The cause is gone, the owner accepts it, or a risk is far away or may be a warm-up. |
 
@@ -48,10 +48,10 @@ class ProblemsPageTest {
             A termination has its full severity for ten minutes, and then half of it. It becomes a note:
 
             - an hour later, if the container runs again
-            - when its Job has succeeded. The agent sees only a later attempt on its own node, so its metric drops the error of a Job's pod after ten minutes
+            - when its Job has succeeded. The agent cannot see a retry that succeeds on another node. So its metric drops a Job pod's error after ten minutes
             - for an OOM kill, when the container runs with a higher limit
-            - for a container that failed within five minutes of its start, when the next instance is ready and has run twice as long as the failed one.
-              That takes at least a minute after the first restart, and up to ten minutes after many
+            - when a container failed within five minutes of its start, and its next instance is ready and has run twice as long.
+              The agent waits at least a minute after the first restart, and up to ten minutes after many restarts
 
             A new CPU limit starts new counts of throttling.
 

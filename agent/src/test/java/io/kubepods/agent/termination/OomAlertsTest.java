@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
+import io.kubepods.agent.metrics.MetricGroup;
+import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Exposition;
@@ -20,6 +22,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -124,6 +128,19 @@ class OomAlertsTest extends EndsNode {
         assertEquals(seriesOfNewAgent, alerts.size());
     }
 
+    /** Operators disable the group to hide the problems of one tenant from the others. */
+    @Test
+    void disablingProblemsAlsoHidesAlerts() throws IOException {
+        runLimited();
+        scrapeFor(10);
+        killAndShowIt();
+        scrapeFor(30);
+        NodeMetrics hidden = new NodeMetrics(sampler, new MetricSettings(Map.of(), Set.of(MetricGroup.PROBLEMS)));
+
+        assertEquals(Set.of(AT_ITS_LIMIT), alerts);
+        assertEquals(List.of(), Exposition.of(ServedCounters.read(hidden, Format.TEXT), "kubepods_alert"));
+    }
+
     private void runShortJobWithoutAgent() {
         agent.stop();
         node.clock.advanceSeconds(5);
@@ -190,6 +207,28 @@ class OomAlertsTest extends EndsNode {
 
         assertTrue(alerts.remove("oom shop/p2/ oom_killed container_limit"), alerts::toString);
         assertEquals(1, alerts.size(), alerts::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, cache", "false, ''"})
+    void anAlertNeverHasTheIdOfAContainer(boolean isNamedInTime, String container) throws IOException {
+        runTwoContainers();
+        Pod running = pod(2, "", TWO, mains(running("main", 2), running("cache", 3)));
+        pods = new ApiPods(this::nanos);
+        pods.put(pod(2, "", TWO, mains(running("main", 2))));
+        restartAgent();
+        scrapeFor(10);
+        kill(containerPath(2, 3), 3);
+        Pod killed = pod(2, "", TWO, mains(running("main", 2), ended("cache", 3, 137, "Error")));
+        scrapeFor(15);
+        if (isNamedInTime) {
+            pods.put(running);
+        }
+        scrapeFor(30);
+        pods.put(killed);
+        scrapeFor(200);
+
+        assertEquals(Set.of("oom shop/p2/" + container + " oom_killed container_limit 64Mi"), alerts);
     }
 
     @Test

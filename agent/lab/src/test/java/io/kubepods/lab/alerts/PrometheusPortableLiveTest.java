@@ -20,6 +20,7 @@ class PrometheusPortableLiveTest {
     @TempDir
     private Path directory;
 
+    @SuppressWarnings("NullAway.Init") // each test calls play first
     private SimulatedRuler ruler;
 
     private interface Trouble {

@@ -30,9 +30,15 @@ class OomKillsBenchmark {
     private static final Pattern KILL =
             Pattern.compile("task_memcg=\\S*-pod([0-9a-f_]{36})\\.slice/cri-containerd-(\\w+)");
 
+    /**
+     * The new agent has no state file and no kernel log. The cgroups of deleted and failed pods are gone, and their status may only say Error. The status
+     * of an init container that has succeeded has no earlier exit, so the kill in its pod's counter has no time.
+     */
+    private static final String NO_TRACE = "standard-upgrade-(deleted|job|files|init)";
+
     private final List<String> faults = new ArrayList<>();
 
-    /** By level and phase: the kills, those that a status shows, and those whose alert names the container. */
+    /** By level and phase: the kills, those that a status shows, those whose alert names the container, and those whose alert names the pod. */
     private final Map<String, int[]> rates = new LinkedHashMap<>();
 
     /** The highest value of each series. */
@@ -48,7 +54,10 @@ class OomKillsBenchmark {
 
     void judge(Path out) throws IOException {
         for (String line : Files.readAllLines(out.resolve("scrapes"))) {
-            Exposition.parse(line.substring(line.indexOf(' ') + 1) + "\n")
+            String sample = line.substring(line.indexOf(' ') + 1);
+            String name = sample.substring(0, sample.indexOf('{'));
+            String type = name.endsWith("_total") ? " counter" : " gauge";
+            Exposition.parse(String.join("\n", "# HELP " + name + " any", "# TYPE " + name + type, sample, ""))
                     .forEach(each -> series.merge(new Sample(each.name(), each.labels(), 0), each.value(), Math::max));
         }
         Map<String, Set<String>> killed = new HashMap<>();
@@ -68,7 +77,8 @@ class OomKillsBenchmark {
         alerts().filter(each -> !each.label("pod").isEmpty() && !names.contains(each.label("pod")))
                 .forEach(each -> faults.add("Wrong pod: " + each));
 
-        System.out.println("level and phase: kills, shown by a status, alerts that name the container");
+        System.out.println(
+                "level and phase: kills, shown by a status, alerts that name the container, kills in alerts that name the pod");
         rates.forEach((phase, counts) -> System.out.println(phase + ": " + Arrays.toString(counts)));
         alerts().filter(each -> each.label("pod").isEmpty())
                 .forEach(each -> System.out.println(each.labels() + " " + series.get(each)));
@@ -95,25 +105,28 @@ class OomKillsBenchmark {
         alerts.stream()
                 .filter(each -> !isRight(each, pod))
                 .forEach(each -> faults.add("Wrong container or limit: " + each));
+        assertTrue(kills > 0, () -> name + " has no kill in the kernel's log");
         boolean isDeleted = name.endsWith("-deleted");
-        if (alerts.size() < kills && !(isDeleted && mayBeUnnamed(name))) {
+        if (alerts.stream().mapToDouble(series::get).sum() < kills
+                && !name.matches(NO_TRACE)
+                && !(isDeleted && alertsOnTheNode(name))) {
             faults.add(name + " had " + kills + " kills, but only the alerts " + alerts);
         }
         int[] counts =
-                rates.computeIfAbsent(name.replaceFirst("-\\w+$", "").replace("later", "running"), phase -> new int[3]);
+                rates.computeIfAbsent(name.replaceFirst("-\\w+$", "").replace("later", "running"), phase -> new int[4]);
         counts[0] += kills;
         counts[1] +=
                 isDeleted ? 0 : Collections.frequency(pod.path("status").findValuesAsString("reason"), "OOMKilled");
         counts[2] += (int) alerts.stream()
                 .filter(each -> !each.label("container").isEmpty())
                 .count();
+        counts[3] += (int) alerts.stream().mapToDouble(series::get).sum();
     }
 
-    /** Nothing is left of a pod that is deleted during an upgrade at the level standard. Otherwise the node gets the alert. */
-    private boolean mayBeUnnamed(String name) {
-        return name.startsWith("standard-upgrade")
-                || (name.matches(".*-(upgrade|sigkill)-.*")
-                        && alerts().anyMatch(each -> each.label("alert").equals("oom_in_unknown_pod")));
+    /** A pod that is deleted while no agent runs has no name. */
+    private boolean alertsOnTheNode(String name) {
+        return name.matches(".*-(upgrade|sigkill)-.*")
+                && alerts().anyMatch(each -> each.label("alert").equals("oom_in_unknown_pod"));
     }
 
     /** A missing label is not wrong. */

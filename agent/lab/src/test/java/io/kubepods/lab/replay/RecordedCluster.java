@@ -75,6 +75,14 @@ final class RecordedCluster implements ObjectSource, LogSource {
         }
     }
 
+    /** The recordings have no Namespaces. */
+    @Override
+    public void require(String kind, String name) throws IOException, InterruptedException {
+        if (!kind.equals("namespace")) {
+            ObjectSource.super.require(kind, name);
+        }
+    }
+
     /** Chooses the instance as the kubelet's validateContainerLogStatus does. */
     @Override
     public byte[] tail(Request request) throws IOException {

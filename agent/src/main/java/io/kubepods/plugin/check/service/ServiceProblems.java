@@ -19,7 +19,7 @@ public record ServiceProblems(Service service, Services all) {
     public static final Check.Kind SERVICE_MISMATCH = new Check.Kind(
             "service_mismatch",
             Check.Scope.POD,
-            "A Service selects no pod although a workload nearly matches, or none of its ports reaches its pods. A note if it only has no pods, or if another of its ports works.",
+            "A Service selects no pod although a workload nearly matches, or none of its ports reaches its pods. It is only a note if the Service just has no pods, or if another of its ports works.",
             "Correct the Service's selector, `targetPort` or protocol.");
 
     private static final int SEVERITY = 75;

@@ -23,7 +23,7 @@ public final class AutoscalerProblems {
     public static final Kind NOT_SCALING = new Kind(
                     "not_scaling",
                     Check.Scope.POD,
-                    "The workload's HorizontalPodAutoscaler cannot scale it. A note while new pods may still lack metrics, and if it is only at `maxReplicas`.",
+                    "The workload's HorizontalPodAutoscaler cannot scale it. It is only a note while new pods may still lack metrics, or if the workload is at `maxReplicas`.",
                     "The verdict quotes the autoscaler. Often a container has no request, or the metrics API does not answer.")
             .with(Trait.FOLLOWS_PODS);
 

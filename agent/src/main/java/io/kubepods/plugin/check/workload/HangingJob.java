@@ -28,7 +28,7 @@ public final class HangingJob {
     public static final Kind JOB_HANGS = new Kind(
                     "job_hangs",
                     Check.Scope.POD,
-                    "A CronJob's Job still runs after three more runs were due, or an hour after one was. It has also taken three times as long as each earlier Job.",
+                    "A CronJob's Job is still running, although three later runs were due, or the next run was due an hour ago. It has also taken three times as long as each earlier Job.",
                     "Delete the Job, and set `activeDeadlineSeconds` in the `jobTemplate`.")
             .with(Trait.FOLLOWS_PODS);
 

@@ -38,7 +38,7 @@ public final class CpuContention implements Check {
                         "cpu_contention",
                         Scope.RUNNING_CONTAINER,
                         "Other work on the node delayed the container by 200 ms in 3 of the last 15 minutes, or it waited for CPUs in a quarter of the last minute."
-                                + " The 200 ms are a third more than `--throttle.delay-threshold`. Delays of a Job, and those in a container's first five minutes, do not count."
+                                + " The threshold of 200 ms is 4/3 of `--throttle.delay-threshold`. Delays of a Job, and those in a container's first five minutes, do not count."
                                 + " Neither does throttling. If steal time explains the wait, that is reported instead.",
                         "Raise `requests.cpu`, which decides its share of a busy node, or limit the pods that use more than they request.",
                         Set.of(ListenOverflows.class))

@@ -19,7 +19,7 @@ public final class GracePeriodExceeded implements Check {
                 ID,
                 Scope.END,
                 "The pod was deleted, as in a rollout, and a container still ran at the end of the grace period. The kubelet killed it, which"
-                        + " cuts off what it was doing. No metric counts these ends.",
+                        + " cuts off what it was doing. No metric counts these terminations.",
                 FIX);
     }
 

@@ -29,8 +29,7 @@ public final class ProbeFailed implements Check {
         return new Kind(
                         ID,
                         Scope.END,
-                        "The kubelet killed the container, because its liveness or startup probe failed. The agent only suspects this: after a signal, an exit"
-                                + " with 0, or any end of a container that was very slow. The plugin proves or refutes it with the pod's Events.",
+                        "The kubelet killed the container, because its liveness or startup probe failed. The agent cannot prove this. It suspects a probe if the container was killed by a signal, exited with 0, or was very slow before it terminated. The plugin proves or refutes it with the pod's Events.",
                         "If the container was slow, fix that or raise the probe's `timeoutSeconds`. For a slow start, raise the startup probe's `failureThreshold`.")
                 .with(
                         Trait.KILLED_BY_KUBELET,

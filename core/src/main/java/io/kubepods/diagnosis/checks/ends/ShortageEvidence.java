@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.ends.termination.Shortage;
 import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.measure.needs.Resource;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,7 +26,8 @@ final class ShortageEvidence {
         List<Shortage.Use> suspects = shortage.suspects();
         problem.evidence(victim == null ? "" : "The pod used " + amount(victim) + ".")
                 .evidence(growth(suspects));
-        Long unexplained = shortage.unexplainedBytes();
+        // An OOM handler also acts while the node has free memory.
+        Long unexplained = end.cause() == TerminationCause.KILLED ? null : shortage.unexplainedBytes();
         if (unexplained != null) {
             return problem.evidence("That does not explain the shortage: " + bytes(unexplained)
                             + " were not used by any pod or service that the agent saw.")

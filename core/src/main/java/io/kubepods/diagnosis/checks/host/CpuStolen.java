@@ -30,8 +30,7 @@ public final class CpuStolen implements Check {
         return new Kind(
                         ID,
                         Scope.RUNNING_CONTAINER,
-                        "In the last minute, the hypervisor took at least 10 % of the node's CPU time, and a quarter of the time in which a CPU had work"
-                                + " (steal time). It is not reported for a container that is ready and idle.",
+                        "The hypervisor takes CPU time from the node. In the last minute, this steal time was at least 10 % of the node's total CPU time, and 25 % of its busy time. It is not reported for a container that is ready and idle.",
                         FIX,
                         Set.of(ListenOverflows.class))
                 .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM)

@@ -36,9 +36,7 @@ public final class MemoryHog implements Check {
         return new Kind(
                         "memory_hog",
                         Scope.POD,
-                        "The pod holds at least 50 % more memory than it requests, without page cache. It is the main cause of a shortage for which other"
-                                + " pods wait now, or were evicted or OOM-killed in the last ten minutes. After such an end, it is reported even if it has"
-                                + " freed the memory.",
+                        "The pod holds at least 50 % more memory than it requests, without page cache. It is the main cause of a memory shortage. Other pods wait for memory now, or were evicted or OOM-killed in the last ten minutes. After an eviction or a kill, the pod is reported even if it has freed the memory.",
                         FIX)
                 .with(Trait.HARMS_NODE);
     }

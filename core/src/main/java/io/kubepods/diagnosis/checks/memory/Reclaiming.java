@@ -39,8 +39,7 @@ public final class Reclaiming implements Check {
         return new Kind(
                         "reclaiming",
                         Scope.RUNNING_CONTAINER,
-                        "At its own or its pod's memory limit, the container reads the same files again and again, or waits 5 % of the last minute or five minutes for memory"
-                                + " with hardly any page cache left. If it only passes new files through its cache, that wait is a note.",
+                        "The container is at its own or its pod's memory limit. Either it keeps rereading files, or it has almost no page cache and waits for memory. The wait must be 5 % of the last minute, or of the last five. If it only reads or writes new files, the wait is just a note.",
                         "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` has a value.",
                         Set.of(IoWait.class, DiskHog.class, CpuContention.class, CpuHog.class, ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM)
