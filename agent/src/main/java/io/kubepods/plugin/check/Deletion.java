@@ -18,7 +18,7 @@ final class Deletion implements PodCheck {
     static final Kind STUCK_TERMINATING = new Kind(
             "stuck_terminating",
             Check.Scope.POD,
-            "The pod was deleted, and still exists two minutes after its grace period, or 30 s if it has a finalizer.",
+            "The pod was deleted, but still exists two minutes after the end of its grace period. A pod with a finalizer is reported after 30 s.",
             "Look at the controller of its finalizer, or at the kubelet.");
     static final Kind TERMINATING =
             new Kind("terminating", Check.Scope.POD, "A note: the pod is being deleted, and is not late.", "Wait.");

@@ -37,7 +37,7 @@ public final class Startup implements PodCheck {
             NotRunning.NOT_STARTED,
             Check.Scope.POD,
             "A container cannot start because of its image, its configuration, a volume or the pod's sandbox. It is also reported after two minutes of pod setup, five minutes in an init container, or one minute of a sidecar's start.",
-            "The verdict quotes the kubelet, which keeps trying.");
+            "Fix what the kubelet's message says. The kubelet keeps trying.");
     public static final Kind STARTING =
             new Kind("starting", Check.Scope.POD, "A note: the pod is starting, and is not late.", "Wait.");
 

@@ -44,7 +44,7 @@ public final class WorkloadProblems {
             "pods_not_created",
             Check.Scope.POD,
             "A controller cannot create pods, for example because of a quota, an admission rule or a missing service account.",
-            "The verdict quotes the API server's refusal. The controller keeps trying.");
+            "Fix what the API server's refusal says. The controller keeps trying.");
     static final Kind WORKLOAD_IDLE = new Kind(
             "workload_idle",
             Check.Scope.POD,

@@ -30,7 +30,7 @@ class ProblemsPageTest {
             %s
 
             - The worst problem comes first. Its `severity` is from 1 to 100. `top` shows it in the column `trouble`.
-            - If one problem causes another, the consequence is named only in the evidence of its cause.
+            - If one problem causes another, only the first is listed. Its evidence names the second.
             - `top` leaves out deleted pods. `incidents` and `explain` still have their terminations.
             - "No problem found" covers only what was checked. A check that lacks its input is listed under "Not checked".
 
@@ -48,7 +48,7 @@ class ProblemsPageTest {
             A termination has its full severity for ten minutes, and then half of it. It becomes a note:
 
             - an hour later, if the container runs again
-            - when its Job has succeeded. The agent cannot see a retry that succeeds on another node. So its metric drops a Job pod's error after ten minutes
+            - when its Job has succeeded. The agent cannot see a retry that succeeds on another node. So it stops exporting the error of a Job's pod after ten minutes
             - for an OOM kill, when the container runs with a higher limit
             - when a container failed within five minutes of its start, and its next instance is ready and has run twice as long.
               The agent waits at least a minute after the first restart, and up to ten minutes after many restarts

@@ -89,8 +89,7 @@ public record AuditFinding(Finding finding) implements Check {
                         "memory.oom.group was reset",
                         "memory.oom.group is 0, but the kubelet had set it to 1. Now an OOM kills one process and leaves the others of the container running.",
                         "Restart the pod. Until the container runtime is updated, do not run systemctl daemon-reload on nodes with pods.",
-                        "A reload resets the file if the runtime wrote it without telling systemd (runc up to 1.5.1). It is reported only if the file"
-                                + " was certainly 1: by the kubelet's version or configuration, by a newer container, or by an earlier read.");
+                        "A reload resets the file if the runtime wrote it without telling systemd (runc up to 1.5.1). It is reported only if the agent is sure that the file was 1. The agent knows that from the kubelet's version or configuration, from a newer container, or from an earlier read.");
             case STALE_MEMORY_QOS ->
                 new Words(
                         IN_KERNEL,

@@ -16,7 +16,7 @@ public final class Retransmissions implements Check {
         return new Kind(
                         "retransmissions",
                         Scope.POD,
-                        "Since it started, the pod has sent at least 1,000 TCP segments again, and at least 2 % of all. Attempts to connect do not count.",
+                        "Since it started, the pod has retransmitted at least 1,000 TCP segments, and at least 2 % of all segments that it sent. Attempts to connect do not count.",
                         "Look for lost packets on the way to its clients and servers.")
                 .with(Trait.SLOWS_PROGRAM, Trait.OF_NETWORK);
     }

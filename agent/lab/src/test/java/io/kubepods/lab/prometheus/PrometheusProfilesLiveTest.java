@@ -88,7 +88,8 @@ class PrometheusProfilesLiveTest {
         List<String> problems = new ArrayList<>();
         for (JsonNode rule : Rules.all()) {
             String name = rule.path("alert").asString("");
-            if (!name.isEmpty() && !name.startsWith("KubepodsAgent")) {
+            boolean isAboutScrape = name.startsWith("KubepodsAgent") || name.equals("KubepodsLabelsOverridden");
+            if (!name.isEmpty() && !isAboutScrape) {
                 Map<Point, Double> full = history(alert(name, "full"));
                 if (full.isEmpty()) {
                     problems.add(name + " never holds");

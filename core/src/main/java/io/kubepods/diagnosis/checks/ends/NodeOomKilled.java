@@ -23,8 +23,7 @@ public final class NodeOomKilled implements Check {
         return new Kind(
                         ID,
                         Scope.END,
-                        "The kernel killed a process of a pod that was within its own limits. The node, all pods together, or its QoS class ran out of"
-                                + " memory before the kubelet could evict a pod.",
+                        "The kernel killed a process of a pod that was within its own limits. Memory ran out before the kubelet could evict a pod: on the node, at the limit of all pods together, or in the pod's QoS class.",
                         "Raise the pods' `requests.memory` to what they use, and limit those that grew.",
                         OomEvidence.EXPLAINS)
                 .with(Trait.SHARED_BY_NODE, Trait.OF_NODE)

@@ -21,7 +21,7 @@ public final class StoppedForCgroupDrivers implements Check {
                         ID,
                         Scope.END,
                         "A container outside its pod's cgroup ended after a signal, or with exit code 0. If the cgroup drivers differ, the pod's cgroup is"
-                                + " empty. systemd may then take controllers away from it, and the kubelet restarts the pod to repair that.",
+                                + " empty. systemd may then remove controllers from that cgroup, and the kubelet restarts the pod to restore them.",
                         CgroupDrivers.FIX,
                         Set.of(CgroupDrivers.class))
                 .with(Trait.MAY_BE_UNPROVEN)

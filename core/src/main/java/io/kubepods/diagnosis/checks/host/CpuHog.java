@@ -29,7 +29,7 @@ public final class CpuHog implements Check {
                         "cpu_hog",
                         Scope.POD,
                         "Other pods wait for CPUs, and this pod uses at least twice its request. The excess over its request must be at least 250m, and at least a"
-                                + " quarter of the node's CPU use. A waiting pod is not a victim if it exceeds its own request by at least half as much as this pod does."
+                                + " quarter of the node's CPU use. A waiting pod can exceed its own request too. It does not count as a victim if its excess is at least half of this pod's excess."
                                 + " A container does not count in its first minute.",
                         FIX)
                 .with(Trait.HARMS_NODE);

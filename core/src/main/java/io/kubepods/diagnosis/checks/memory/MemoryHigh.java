@@ -23,8 +23,7 @@ public final class MemoryHigh implements Check {
         return new Kind(
                         "memory_high",
                         Scope.RUNNING_CONTAINER,
-                        "The container waits for memory or rereads its files at `memory.high`, which the kubelet's MemoryQoS sets between its request"
-                                + " and its limit. Above that value, the kernel slows it down instead of killing it.",
+                        "The container has reached `memory.high`, and waits for memory or rereads its files. The kubelet's MemoryQoS sets that value between the container's request and its limit. Above it, the kernel slows the container down instead of killing it.",
                         "Raise `limits.memory` or `requests.memory`. If the two are equal, MemoryQoS sets no `memory.high`.",
                         Set.of(IoWait.class, DiskHog.class, CpuContention.class, ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM);

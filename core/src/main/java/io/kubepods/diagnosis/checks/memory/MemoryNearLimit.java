@@ -37,8 +37,7 @@ public final class MemoryNearLimit implements Check {
                         "memory_near_limit",
                         Scope.RUNNING_CONTAINER,
                         "The container's memory is at 90 % of its limit, not counting the page cache and slab that the kernel can free. An OOM kill is close."
-                                + " It is a note if an option of the program, such as `-Xmx` or `GOMEMLIMIT`, should keep it below the limit. Another note"
-                                + " explains a high working set that is mostly cache.",
+                                + " It is a note if an option of the program, such as `-Xmx` or `GOMEMLIMIT`, should keep it below the limit. If the working set is high but mostly cache, there is only a note that says so.",
                         "Raise `limits.memory`, or let the program use less.")
                 .alerts(TRIGGER);
     }
