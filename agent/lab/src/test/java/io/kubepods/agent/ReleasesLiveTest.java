@@ -143,12 +143,10 @@ class ReleasesLiveTest {
                         .has("set resources.*--requests")
                         .json()
                         .at("/pods/0/problems/0");
-                // The released plugin leaves out the remark that a value is an estimate.
-                assertTrue(
-                        actual.path("fix")
-                                .asString()
-                                .startsWith(expected.required("fix").asString()),
-                        name);
+                // The released plugin leaves out the remark that a value is an estimate, and keeps a clause that only
+                // explains the raise.
+                String fix = expected.required("fix").asString().replace(", so that it covers the bursts", "");
+                assertTrue(actual.path("fix").asString().startsWith(fix), name);
                 List.of("edits", "commands")
                         .forEach(field -> assertEquals(expected.required(field), actual.path(field), name));
             }
