@@ -5,6 +5,7 @@ import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.diagnosis.checks.ends.Failed;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Overview;
@@ -47,6 +48,7 @@ public record EntryFixes(Collector sources, @Nullable LogSource logs) {
     private static boolean dependsOnMore(Problem problem) {
         return !problem.cause().is(Cause.Kind.SERVICE)
                 && (WorkloadFixes.needsCommand(problem)
+                        || (problem.id().equals(Failed.ID) && !problem.log().isEmpty()) // it may name a Service
                         || problem.id().equals(NotReady.ID)
                         || problem.id().equals(ProbeFailed.ID));
     }

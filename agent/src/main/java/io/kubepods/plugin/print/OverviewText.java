@@ -1,5 +1,6 @@
 package io.kubepods.plugin.print;
 
+import io.kubepods.agent.text.SafeText;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.HumanUnits;
@@ -124,16 +125,16 @@ public record OverviewText(
         if (!problem.fix().isEmpty()) { // never cut, because its last sentences may be warnings
             lines.addAll(text.wrapped(LABEL.formatted("Fix"), problem.fix()));
         }
-        problem.commands().forEach(command -> lines.add(LABEL.formatted("") + command));
+        problem.commands().forEach(command -> lines.add(LABEL.formatted("") + SafeText.of(command)));
         return lines;
     }
 
     private String title(Overview.Entry entry, Instant now) {
         Problem problem = entry.problem();
-        boolean isOwn =
-                problem.cause().object() == null && !entry.subject().kind().equals("Node");
+        boolean isOwn = !entry.subject().equals(problem.cause().object())
+                && !entry.subject().kind().equals("Node");
         String state = entry.isOutage() && selection.node().isEmpty() ? " (outage)" : "";
-        if (problem.cause().is(Cause.Kind.SERVICE)) {
+        if (!isOwn && problem.cause().is(Cause.Kind.SERVICE)) {
             return name(entry.subject()) + state + ": reaches no ready pod, so "
                     + entry.example().name() + " fails";
         }

@@ -76,7 +76,12 @@ class OverviewTest {
         GoldenFile.check(
                 Lab.DIRECTORY.resolve("exam/overviews.txt"),
                 text + "\n" + PluginTexts.of(Objects.requireNonNull(last.get(NODE)), NODE));
-        assertTrue(text.lines().count() <= 50 && text.lines().allMatch(line -> line.length() <= 100), text);
+        // The terminal wraps a long command. A line break in it would be copied with it.
+        List<String> commands = shop.causes().stream()
+                .flatMap(each -> each.problem().commands().stream())
+                .toList();
+        assertTrue(text.lines().allMatch(line -> line.length() <= 100 || commands.contains(line.strip())), text);
+        assertTrue(text.lines().mapToInt(line -> 1 + (line.length() - 1) / 100).sum() <= 50, text);
         assertEquals(
                 List.of(
                         "billing[]",
