@@ -30,11 +30,15 @@ public final class NodeHarms {
 
     private NodeHarms() {}
 
-    /** @param impairments the values of the label {@code problem} */
+    /**
+     * @param downtime how long no agent ran before this one
+     * @param impairments the values of the label {@code problem}
+     */
     public static List<Harm> of(
             NodeState node,
             List<OomIncident> ooms,
             List<Termination> ends,
+            Duration downtime,
             Collection<String> impairments,
             Instant now) {
         List<Harm> harms = new ArrayList<>();
@@ -49,7 +53,7 @@ public final class NodeHarms {
                 harms.add(harm(OOM, "", oom.cause().label(), List.of(oom.time())));
             } else if (oom.namespace().isEmpty()
                     && oom.time().plus(NAMING).isBefore(now)
-                    && !claim(oom, withoutIncident)) {
+                    && !claim(oom, withoutIncident, downtime)) {
                 harms.add(harm(OOM_IN_UNKNOWN_POD, "", "", List.of(oom.time())));
             }
         }
@@ -62,10 +66,11 @@ public final class NodeHarms {
     }
 
     /** Removes a termination that can be this kill, and so has the alert about it. Returns false if there is none. */
-    private static boolean claim(OomIncident oom, List<Termination> candidates) {
+    private static boolean claim(OomIncident oom, List<Termination> candidates, Duration downtime) {
         return candidates.stream()
                 .filter(end -> oom.podUid().isEmpty()
                         && end.time().isBefore(oom.time().plus(NAMING))
+                        && end.time().plus(downtime).plus(NAMING).isAfter(oom.time())
                         && end.time()
                                 .plus(EndProblems.JUST_NOW)
                                 .isAfter(oom.time().plus(NAMING)))

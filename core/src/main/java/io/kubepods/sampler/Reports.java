@@ -5,6 +5,7 @@ import io.kubepods.alert.NodeHarms;
 import io.kubepods.alert.OpenAlert;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.RaiseValues;
+import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomTotals;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.needs.UsageObserver;
@@ -20,6 +21,7 @@ import io.kubepods.report.TerminationReport;
 import io.kubepods.report.reporter.AdviceReporter;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.report.reporter.NodeReporter;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +71,9 @@ public final class Reports {
     /** Returns the alerts to export. Call after {@link #problems}, within the same sample. */
     public List<OpenAlert> alerts() {
         List<Harm> harms = new ArrayList<>(parts.problems.harms());
-        harms.addAll(NodeHarms.of(parts.model.node().get(0), sampler.ooms(), ends(), parts.impairments.get(), now()));
+        Duration downtime = Duration.ofNanos(sampler.oomHistory(OomHistory::downtimeNanos));
+        harms.addAll(NodeHarms.of(
+                parts.model.node().get(0), sampler.ooms(), ends(), downtime, parts.impairments.get(), now()));
         return parts.alerts.update(harms, now());
     }
 

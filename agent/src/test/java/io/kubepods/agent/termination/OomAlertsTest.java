@@ -166,6 +166,18 @@ class OomAlertsTest extends EndsNode {
     }
 
     @Test
+    void anEarlierKillDoesNotHideThatOfADeletedPod() throws IOException {
+        replaceAgentsPod(false);
+        node.clock.advanceSeconds(5);
+        pods.put(pod(3, "", JOB, "phase: Failed, " + exit(3, 137, "OOMKilled")));
+        startAfterDowntime();
+        runShortJobWithoutAgent();
+        startAfterDowntime();
+
+        assertEquals(Set.of("oom shop/p3/main oom_killed unknown", "oom_in_unknown_pod //"), alerts);
+    }
+
+    @Test
     void aJobThatGetsSigkillDuringARestartIsNoOomIfTheKernelCountedNone() throws IOException {
         agent.stop();
         node.clock.advanceSeconds(5);

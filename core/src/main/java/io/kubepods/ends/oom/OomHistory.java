@@ -96,7 +96,6 @@ public final class OomHistory {
     public OomHistory(LongSupplier nanos, LongSupplier wallMillis, Consumer<OomIncident> listener) {
         this.wallMillis = wallMillis;
         this.listener = listener;
-        readMillis = wallMillis.getAsLong();
         clock = new LogClock(nanos);
         earlierKills = new EarlierKills(logged -> clock.toInstant(logged, wallMillis.getAsLong()));
     }
@@ -305,7 +304,7 @@ public final class OomHistory {
         PodOoms pod = container.pod;
         OomIncident incident = new OomIncident(
                 report == null
-                        ? Instant.ofEpochMilli(readMillis)
+                        ? Instant.ofEpochMilli(tick == 0 ? wallMillis.getAsLong() : readMillis)
                         : clock.toInstant(report.nanos, wallMillis.getAsLong()),
                 pod == null ? "" : pod.namespace,
                 pod == null ? "" : pod.name,

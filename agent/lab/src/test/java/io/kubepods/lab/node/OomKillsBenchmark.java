@@ -8,6 +8,7 @@ import io.kubepods.agent.support.Exposition.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -44,6 +45,9 @@ class OomKillsBenchmark {
     /** The highest value of each series. */
     private final Map<Sample, Double> series = new HashMap<>();
 
+    /** The scrapes that had the alert about an unknown pod. */
+    private final List<Instant> unknownPodAlerts = new ArrayList<>();
+
     @Test
     @Timeout(value = 50, unit = TimeUnit.MINUTES)
     void eachKillAlertsOnce() throws IOException, InterruptedException {
@@ -56,6 +60,9 @@ class OomKillsBenchmark {
         for (String line : Files.readAllLines(out.resolve("scrapes"))) {
             String sample = line.substring(line.indexOf(' ') + 1);
             String name = sample.substring(0, sample.indexOf('{'));
+            if (sample.contains("alert=\"oom_in_unknown_pod\"")) {
+                unknownPodAlerts.add(Instant.ofEpochSecond(Long.parseLong(line.substring(0, line.indexOf(' ')))));
+            }
             String type = name.endsWith("_total") ? " counter" : " gauge";
             Exposition.parse(String.join("\n", "# HELP " + name + " any", "# TYPE " + name + type, sample, ""))
                     .forEach(each -> series.merge(new Sample(each.name(), each.labels(), 0), each.value(), Math::max));
@@ -109,7 +116,7 @@ class OomKillsBenchmark {
         boolean isDeleted = name.endsWith("-deleted");
         if (alerts.stream().mapToDouble(series::get).sum() < kills
                 && !name.matches(NO_TRACE)
-                && !(isDeleted && alertsOnTheNode(name))) {
+                && !(isDeleted && alertsOnTheNode(name, pod))) {
             faults.add(name + " had " + kills + " kills, but only the alerts " + alerts);
         }
         int[] counts =
@@ -124,9 +131,10 @@ class OomKillsBenchmark {
     }
 
     /** A pod that is deleted while no agent runs has no name. */
-    private boolean alertsOnTheNode(String name) {
+    private boolean alertsOnTheNode(String name, JsonNode pod) {
+        Instant created = Instant.parse(pod.at("/metadata/creationTimestamp").asString());
         return name.matches(".*-(upgrade|sigkill)-.*")
-                && alerts().anyMatch(each -> each.label("alert").equals("oom_in_unknown_pod"));
+                && unknownPodAlerts.stream().anyMatch(created::isBefore);
     }
 
     /** A missing label is not wrong. */
