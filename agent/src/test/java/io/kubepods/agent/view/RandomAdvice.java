@@ -12,8 +12,10 @@ import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
+import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.model.Code;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.QosClass;
@@ -258,14 +260,15 @@ public final class RandomAdvice {
                 Double gauge = gauges.get(
                         key + path[1] + "_recommended_" + path[0].replaceFirst("s$", isCpu ? "_cores" : "_bytes"));
                 assertEquals(gauge == null, gauges.containsKey(key + setting.setting()), context);
-                assertEquals(
-                        setting.need(),
-                        gauge == null
-                                ? null
-                                : isCpu
-                                        ? QuantityText.milliCpu(Math.round(gauge * 1e3))
-                                        : QuantityText.bytes(gauge.longValue()),
-                        context);
+                String exported = gauge == null
+                        ? null
+                        : isCpu
+                                ? QuantityText.milliCpu(Math.round(gauge * 1e3))
+                                : QuantityText.bytes(gauge.longValue());
+                // During a problem, reports show only raises. Metrics mark the other values as lower bounds.
+                boolean isMarked = Code.of(Basis.Kind.HAS_PROBLEM).equals(setting.reasonCode())
+                        && gauges.containsKey(key + "recommendation_lower_bound");
+                assertEquals(setting.need(), isMarked ? null : exported, context);
                 if (setting.now() != null || setting.change() != null) {
                     assertEquals(
                             setting.recommended(),
@@ -273,7 +276,7 @@ public final class RandomAdvice {
                             context);
                     container(lowered, advice.container())
                             .withObject("/resources/" + path[0])
-                            .put(path[1], gauge == null ? setting.now() : setting.need());
+                            .put(path[1], setting.need() == null ? setting.now() : setting.need());
                 }
                 assertTrue(
                         !setting.is(ResourceSetting.Change.RAISE)
