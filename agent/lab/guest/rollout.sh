@@ -10,7 +10,8 @@ set -u
 burstable=kubepods.slice/kubepods-burstable.slice
 mkdir -p /sys/fs/cgroup/$burstable /sys/fs/cgroup/agent $state/names
 inner kubepods.slice $burstable
-java=("${java[0]}" -Xms16m -Xmx25m -Xmn8m -Xss512k "${java[@]:1}")
+# By default, a full collection may leave dead space, which a histogram counts as arrays of int.
+java=("${java[0]}" -Xms16m -Xmx25m -Xmn8m -Xss512k -XX:MarkSweepDeadRatio=0 "${java[@]:1}")
 cp "$pods_file" $state/names/pods.json
 pods_file=$state/names/pods.json
 

@@ -196,9 +196,12 @@ final class AlertHistory {
 
     /** Terminations are remembered as long as they are harms, so that they open no second alert. */
     boolean canBeForgotten(Instant now) {
-        return labels == null
-                && last.plus(key.countsTerminations() ? LONGEST_HOLD : LONGEST_PAUSE)
-                        .isBefore(now);
+        if (labels != null) {
+            return false;
+        }
+        return key.countsTerminations()
+                ? last.plus(LONGEST_HOLD).isBefore(now)
+                : goneSince != null || last.plus(LONGEST_PAUSE).isBefore(now);
     }
 
     SavedAlert save() {

@@ -54,7 +54,7 @@ public final class OpenAlerts {
                 .forEach(harm -> found.merge(harm.key(), harm, Harm::merge));
         found.forEach((key, harm) -> {
             if (!histories.containsKey(key)) {
-                histories.put(key, historyFor(harm, found));
+                histories.put(key, historyFor(key, harm, found));
             }
         });
         histories.values().removeIf(history -> !update(history, found.get(history.key), now));
@@ -68,8 +68,7 @@ public final class OpenAlerts {
     }
 
     /** The status can name a killed container after its alert has opened without that name. The alert then continues, so that it is not sent twice. */
-    private AlertHistory historyFor(Harm harm, Map<Harm.Key, Harm> found) {
-        Harm.Key key = harm.key();
+    private AlertHistory historyFor(Harm.Key key, Harm harm, Map<Harm.Key, Harm> found) {
         Harm.Key ofPod = new Harm.Key(key.alert(), key.namespace(), key.pod(), "", true);
         AlertHistory unnamed = key.countsTerminations() && !found.containsKey(ofPod) ? histories.get(ofPod) : null;
         if (unnamed != null && unnamed.continueAs(harm)) {

@@ -1,6 +1,7 @@
 package io.kubepods.agent.alert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.AlertNode;
@@ -202,6 +203,20 @@ class AlertSeriesTest {
         node.pass(30 * MINUTE);
 
         assertSpans();
+    }
+
+    @Test
+    void aDeletedPodThatHadNoAlertIsForgotten() throws IOException {
+        node.repeat(7 * MINUTE, 1, () -> api.throttle(10));
+        node.agent.stop();
+        assertTrue(Files.readString(node.stateFile).contains("lastedSeconds"));
+
+        node.startAgent();
+        api.delete();
+        node.pass(MINUTE);
+        node.agent.stop();
+        assertFalse(Files.readString(node.stateFile).contains("lastedSeconds"));
+        node.startAgent();
     }
 
     @Test
