@@ -4,7 +4,8 @@ container: log
 within: 60
 facts: [sidecar, limits.cpu of log to 30m]
 also: [pod_throttled]
-twin: {change: {spin 1: sleep 1}}
+# The runtime's start of two containers can reach so small a limit.
+twin: {change: {spin 1: sleep 1}, meanwhile: [pod_throttled]}
 ---
 kind: Pod
 spec:
