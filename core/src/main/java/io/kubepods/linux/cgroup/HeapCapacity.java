@@ -19,11 +19,10 @@ public final class HeapCapacity {
 
     /**
      * Heap for each pod or container, in bytes. An exported one takes 11,000, of which 1,000 can be freed if the heap is full (measured as
-     * live heap with 250 and 1,000 pods of four containers, JDK 17). A container's history adds 3,500, and its floor, limits and
-     * runtime an estimated 1,000. The rest is for new
-     * names and for the values of a scrape.
+     * live heap with 250 and 1,000 pods of four containers, JDK 17). A container's history adds 3,500, and its floor, limits,
+     * runtime and alerts an estimated 1,500. The rest is for new names and for the values of a scrape.
      */
-    private static final long EACH = 15_600;
+    private static final long EACH = 17_400;
 
     /** The highest number of pods and containers. */
     final long room;

@@ -67,7 +67,7 @@ class HeapCapacityTest {
 
     /** The image's old generation of 82 MiB holds 900 pods with a sandbox and three containers each. 32 MiB hold 250. */
     @ParameterizedTest
-    @CsvSource({"82, 4806", "32, 1445", "6, 0"})
+    @CsvSource({"90, 4791", "32, 1296", "6, 0"})
     void aHeapOfMebibytesHasRoomFor(long mebibytes, long room) {
         assertEquals(room, HeapCapacity.of(mebibytes << 20).room);
     }
