@@ -65,7 +65,7 @@ class HeapCapacityTest {
         assertEquals(8, seen(new HeapCapacity(8), 2).size());
     }
 
-    /** The image's old generation of 82 MiB holds 900 pods with a sandbox and three containers each. 32 MiB hold 250. */
+    /** The image's old generation of 90 MiB holds 900 pods with a sandbox and three containers each. 32 MiB hold 250. */
     @ParameterizedTest
     @CsvSource({"90, 4791", "32, 1296", "6, 0"})
     void aHeapOfMebibytesHasRoomFor(long mebibytes, long room) {
