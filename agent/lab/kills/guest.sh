@@ -4,6 +4,7 @@
 #   kernel    the kernel's log
 #   pods      for each pod, its last version as one line of JSON. Its name is LEVEL-PHASE-KIND
 #   scrapes   the OOM counters and the alerts every five seconds, each line after its time
+#   raises    for each limit of the pod LEVEL-raised: its name, the limit, and the time at which it was set
 set -eu
 share=$1 out=$1/out
 cd "$share/../../../.." # the repository
@@ -56,6 +57,26 @@ replace_agent() { # FLAG ...
 # An alert about an unknown pod waits for 30 s.
 settle() { await is_ready && sleep 45; }
 
+recommended() { sed -n "/alert=\"oom\"/{/pod=\"$1\"/{/limit=\"$2\"/s/.*recommended=\"\([^\"]*\)\".*/\1/p}}" "$out/scrapes" | head -n 1 | grep .; }
+
+# Does what the alerts say. The first raise is too small, and the second one cures. Level full resizes the pod, and standard replaces it.
+follow_advice() { # LEVEL
+  local name=$1-raised limit=32Mi round script='sleep 5; dd if=/dev/zero of=/dev/null bs=160M count=1; sleep 3600'
+  for round in 1 2 3; do
+    if [[ $1 == full && $round != 1 ]]; then
+      kubectl patch pod "$name" -n lab --subresource resize \
+        -p "{\"spec\": {\"containers\": [{\"name\": \"victim\", \"resources\": {\"limits\": {\"memory\": \"$limit\"}}}]}}"
+    else
+      kubectl delete pod "$name" -n lab --ignore-not-found
+      pod "$name" "containers: [$(container victim "$limit" "$script")]"
+    fi
+    echo "$name $limit $EPOCHSECONDS" >>"$out/raises"
+    ((round < 3)) || break
+    await recommended "$name" "$limit"
+    limit=$(recommended "$name" "$limit")
+  done
+}
+
 dmesg --follow >"$out/kernel" &
 await create '' '{apiVersion: v1, kind: Namespace, metadata: {name: lab}}' >/dev/null
 upgrade --set metrics.profile=essential
@@ -66,6 +87,7 @@ done &
 for level in full standard; do
   [[ $level == full ]] || replace_agent --set "level=$level"
   await is_ready
+  follow_advice "$level"
   cause_kills "$level-running"
   cause_kills "$level-later"
   settle
@@ -75,6 +97,6 @@ for level in full standard; do
   pkill -KILL -f 'java @.*java.options'
   cause_kills "$level-sigkill"
   settle
-  api lab/pods | jq -c '.items[]' >>"$out/pods"
+  api lab/pods | jq -c '.items[] | select(.metadata.name | endswith("-raised") | not)' >>"$out/pods"
   api lab/pods -X DELETE >/dev/null
 done

@@ -36,6 +36,14 @@
     @if(!table.hasRanks())
       <p><a href="${query.link(ContainerOrder.EVICTION, query.isAll())}">Show the order of evictions and OOM kills</a></p>
     @endif
+    @if(!page.node().alerts().isEmpty())
+      <h2>Open alerts</h2>
+      <ul>
+        @for(var alert : page.node().alerts())
+          <li>@if(alert.pod() != null)<a href="${Html.link(alert)}">${alert.podPath()}</a> @endif${alert.sentence()}</li>
+        @endfor
+      </ul>
+    @endif
     @if(!page.lastEnds().isEmpty())
       <h2>Other recent terminations</h2>
       <ul>

@@ -5,10 +5,13 @@
   @if(!isRunning)
     <p>${page.exists() ? "This pod is not running." : page.error()}</p>
   @else
-    <p>${ProblemText.capitalized(ExplainText.status(page.pod()))}.${diagnosis.first().isEmpty() ? " No problem found." : ""}</p>
+    <p>${ProblemText.capitalized(ExplainText.status(page.pod()))}.${diagnosis.first().isEmpty() ? " " + ProblemText.withoutProblem(page.alerts(), ProblemText.NO_PROBLEM) : ""}</p>
   @endif
   @for(var problem : diagnosis.first())
     @template.Problem(problem, page.node().time())
+  @endfor
+  @for(var alert : page.alerts())
+    <p>@if(alert.isOpen())<strong>Alert:</strong> @endif${ProblemText.sentence(alert, diagnosis)}</p>
   @endfor
   @if(!diagnosis.notChecked().isEmpty())
     <p class="legend">Not checked: ${String.join("; ", diagnosis.notChecked())}.</p>

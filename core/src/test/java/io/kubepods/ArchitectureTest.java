@@ -108,4 +108,16 @@ class ArchitectureTest {
                 .haveNameMatching(".*(Reader|Sampler|CgroupTree|CgroupRoot)|java\\.lang\\.(System|Runtime|Process.*)")
                 .check(CORE);
     }
+
+    /** The state file has a second list of kills, for older agents. All other code reads the one record in TerminationLog. */
+    @Test
+    void killsHaveOneList() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("io.kubepods.ends..", "io.kubepods.sampler")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.(OomHistory|OomRecords|OomState)")
+                .check(CORE);
+    }
 }

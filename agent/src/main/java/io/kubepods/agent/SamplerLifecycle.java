@@ -4,10 +4,7 @@ import io.kubepods.agent.kubernetes.events.VerdictEvents;
 import io.kubepods.agent.state.FileThread;
 import io.kubepods.agent.state.StateFile;
 import io.kubepods.agent.state.StateSaver;
-import io.kubepods.ends.oom.OomHistory;
-import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Termination;
-import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.linux.kernel.Errno;
 import io.kubepods.linux.kernel.Inotify;
@@ -15,6 +12,7 @@ import io.kubepods.linux.kernel.KernelLogDevice;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.SavedState;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +35,7 @@ public final class SamplerLifecycle implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SamplerLifecycle.class);
 
     private final NodeSampler sampler;
+    private final Reports reports;
     private final LongSupplier clock;
     private final @Nullable VerdictEvents verdicts;
     private final @Nullable StateSaver saver;
@@ -70,6 +69,7 @@ public final class SamplerLifecycle implements AutoCloseable {
             Function<String, FileThread> threads) {
         this.sampler = sampler;
         this.clock = clock;
+        reports = new Reports(sampler);
         sampler.settings().useDiskSpace(diskSpace);
         verdicts = events == null ? null : new VerdictEvents(sampler, diskSpace, events);
         saver = state == null ? null : new StateSaver(state, sampler, threads.apply("state file"));
@@ -99,10 +99,11 @@ public final class SamplerLifecycle implements AutoCloseable {
 
     private void restore(StateFile.State saved) {
         hasRestored = true;
-        new SavedState(sampler).restore(saved.ooms());
-        new SavedState(sampler).restore(saved.alerts());
+
         sampler.terminations(Terminations::log)
                 .restore(saved.terminations(), clock.getAsLong()); // no other thread runs yet
+        new SavedState(sampler).restore(saved.ooms());
+        new SavedState(sampler).restore(saved.alerts(), saved.alertsSince());
     }
 
     private void openKernelLog(Path kmsg) {
@@ -132,10 +133,11 @@ public final class SamplerLifecycle implements AutoCloseable {
     /** Reads the node, saves the state if it has changed, and reports what has ended. */
     public void tick() {
         sampler.tick();
+        reports.catchUpOnAlerts();
         if (saver != null) {
             saver.saveChanges(clock.getAsLong());
         }
-        sampler.oomHistory(OomHistory::drainNewIncidents).forEach(SamplerLifecycle::log);
+
         List<Termination> ends = sampler.terminations(Terminations::drainNews);
         ends.forEach(SamplerLifecycle::log);
         if (verdicts != null) {
@@ -143,22 +145,20 @@ public final class SamplerLifecycle implements AutoCloseable {
         }
     }
 
-    /** An OOM incident has a line of its own. It gets a second one only to name those that filled the node. */
+    /** An OOM kill gets a second line only to name those that filled the node. */
     private static void log(Termination end) {
-        boolean predatesAgent = end.containers().stream().anyMatch(each -> each.earlierOomKills() != null);
-        if (end.cause() != TerminationCause.OOM || end.oom() == null || end.shortage() != null || predatesAgent) {
+        if (end.isCountedKill()) {
+            log.info("{}", IncidentReporter.killLine(end));
+        }
+        if (!end.isCountedKill() || end.shortage() != null) {
             log.info("{}", IncidentReporter.line(end));
         }
     }
 
-    private static void log(OomIncident incident) {
-        log.info("{}", IncidentReporter.line(incident));
-    }
-
-    /** Saves the state, and reports the terminations and OOMs that still wait for more facts. */
+    /** Saves the state, and reports the terminations that still wait for more facts. */
     @Override
     public void close() {
-        List<Termination> ends = sampler.oomHistory(ooms -> sampler.terminations(all -> all.finish(ooms)));
+        List<Termination> ends = sampler.finish();
         if (saver != null) {
             saver.saveLast(clock.getAsLong());
         }
@@ -166,12 +166,6 @@ public final class SamplerLifecycle implements AutoCloseable {
             log(end);
             if (verdicts != null) {
                 verdicts.report(end);
-            }
-        }
-        for (OomIncident unnamed : sampler.oomHistory(OomHistory::drainLastIncidents)) {
-            log(unnamed);
-            if (verdicts != null) {
-                verdicts.report(Termination.of(unnamed));
             }
         }
         closeWithoutSaving();

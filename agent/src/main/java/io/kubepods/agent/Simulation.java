@@ -2,7 +2,6 @@ package io.kubepods.agent;
 
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
-import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Reports;
@@ -61,8 +60,7 @@ final class Simulation {
             sampler.tick();
         }
 
-        sampler.oomHistory(OomHistory::drainNewIncidents); // the log is for what happens from now on
-        sampler.terminations(Terminations::drainNews);
+        sampler.terminations(Terminations::drainNews); // the log is for what happens from now on
     }
 
     private Duration behind() {

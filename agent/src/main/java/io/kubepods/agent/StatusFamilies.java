@@ -81,7 +81,9 @@ final class StatusFamilies {
     private static void dropped(Families<Status> all, NodeSampler sampler, @Nullable PodEvents events) {
         all.add("kubepods_agent_dropped_total", "list")
                 .help("Entries dropped from a full list. The namespace with the most entries loses its oldest.");
-        all.with("ooms", status -> sampler.oomHistory(ooms -> ooms.gaps().dropped()));
+        all.with(
+                "ooms",
+                status -> sampler.terminations(ends -> ends.log().gapsOfKills().dropped()));
         all.with(
                 "terminations",
                 status -> sampler.terminations(ends -> ends.log().gaps().dropped()));

@@ -1,15 +1,18 @@
 package io.kubepods.alert;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link AlertHistory} in the state file. A new component must be nullable.
+ * An {@link AlertMachine} in the state file. A new component must be nullable.
  *
  * @param labels null unless the alert is open
+ * @param counted null for a problem that lasts, and in the files of older agents
  */
 public record SavedAlert(
-        Harm.Key key,
+        Key key,
         String podUid,
         SpecLimits limits,
         Instant last,
@@ -17,4 +20,21 @@ public record SavedAlert(
         long lastedSeconds,
         long longestGapSeconds,
         double value,
-        @Nullable AlertLabels labels) {}
+        @Nullable AlertLabels labels,
+        @Nullable Counted counted) {
+
+    /** @param detail the container for the terminations of a pod, and otherwise {@link AlertKey#detail} */
+    public record Key(String alert, String namespace, String pod, String detail, boolean countsTerminations) {}
+
+    /**
+     * @param ids of the terminations that have been counted
+     * @param until differs from {@code last} if an older agent has counted more, and written this record back unchanged
+     * @param rounds like the value, but kills at the same moment count once
+     * @param state the name of a {@link TerminationAlert.State}
+     */
+    public record Counted(List<Long> ids, Instant until, int rounds, String state) {}
+
+    Recurrence recurrence() {
+        return new Recurrence(last, Duration.ofSeconds(lastedSeconds), Duration.ofSeconds(longestGapSeconds));
+    }
+}

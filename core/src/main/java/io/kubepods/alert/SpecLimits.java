@@ -1,34 +1,60 @@
 package io.kubepods.alert;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.QuantityText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The limits of one resource in a pod's spec. Absent ones are negative. The components are stored in the state file.
  *
  * @param resource {@link Problem#CPU}, {@link Problem#MEMORY}, or "" if no limit matters
+ * @param isOwnLimit true if only the container's limit matters. The pod's limit also changes with those of other containers
  */
-public record SpecLimits(String resource, String container, long ofContainer, long ofPod) {
-    static final SpecLimits NONE = new SpecLimits("", "", Quantities.ABSENT, Quantities.ABSENT);
+public record SpecLimits(
+        String resource,
+        String container,
+        long ofContainer,
+        long ofPod,
+        @Nullable Boolean isOwnLimit) {
+    static final SpecLimits NONE = new SpecLimits("", "", Quantities.ABSENT, Quantities.ABSENT, null);
 
-    static SpecLimits of(String resource, String container, PodSpec spec) {
+    static SpecLimits of(Problem problem, PodSpec spec) {
+        boolean isOwn = problem.container() != null
+                && problem.raise().filter(raise -> !raise.isOfPod()).isPresent();
+        return of(
+                problem.has(Trait.OF_NODE) ? "" : requireNonNullElse(problem.resource(), ""),
+                requireNonNullElse(problem.container(), ""),
+                isOwn,
+                spec);
+    }
+
+    private static SpecLimits of(String resource, String container, boolean isOwnLimit, PodSpec spec) {
         if (resource.isEmpty() || !spec.isKnown()) {
-            return NONE;
+            return new SpecLimits("", container, Quantities.ABSENT, Quantities.ABSENT, null);
         }
         Resource kind = resource.equals(Problem.CPU) ? Resource.CPU : Resource.MEMORY;
         return new SpecLimits(
                 resource,
                 container,
                 kind.limit(spec.container(container).resources()),
-                kind.in(PodResources.of(spec).limits()));
+                kind.in(PodResources.of(spec).limits()),
+                isOwnLimit);
     }
 
+    /** While a resize is under way, the kernel may still have the old limits. */
     boolean differFrom(PodSpec spec) {
-        return spec.isKnown() && !equals(of(resource, container, spec));
+        SpecLimits now = of(resource, container, false, spec);
+        boolean podMatters = !Boolean.TRUE.equals(isOwnLimit) || ofContainer <= 0;
+        return spec.isKnown()
+                && !spec.resize().isUnderWay()
+                && (now.ofContainer != ofContainer || (podMatters && now.ofPod != ofPod));
     }
 
     /** Returns "" if there is no such limit. */

@@ -3,6 +3,8 @@ package io.kubepods.diagnosis;
 import io.kubepods.measure.throttling.Delay;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A reason to send a message to a person. The names are values of the label {@code alert}, and are stored in the state file. */
 public enum Alert {
@@ -26,6 +28,24 @@ public enum Alert {
 
     public String label() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The name of its rule, which people see in their messages. */
+    public String ruleName() {
+        return "Kubepods"
+                + switch (this) {
+                    case EVICTED -> "PodEvicted";
+                    case THROTTLED -> "ThrottledTooLong";
+                    default ->
+                        Stream.of(name().split("_"))
+                                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                                .collect(Collectors.joining());
+                };
+    }
+
+    /** True if only the pod's status shows whether its harm goes on. */
+    public boolean needsStatus() {
+        return this == POD_DOWN || this == RESTARTS_WHILE_THROTTLED;
     }
 
     /** True if this alert says more than the other one, which then does not open for the same pod. */

@@ -9,7 +9,12 @@ import org.jspecify.annotations.Nullable;
  * @param lasted the time that counts towards its {@link Trigger}; null if the check has no history of its own
  * @param seconds the delay, or the time until a limit is reached; null for other problems
  * @param isNews false if it keeps its alert open, but opens none
+ * @param quietFor the time since a problem that comes in bursts last happened
  */
-public record Course(@Nullable Duration lasted, @Nullable Double seconds, boolean isNews) {
+public record Course(@Nullable Duration lasted, @Nullable Double seconds, boolean isNews, Duration quietFor) {
     public static final Course UNKNOWN = new Course(null, null, true);
+
+    public Course(@Nullable Duration lasted, @Nullable Double seconds, boolean isNews) {
+        this(lasted, seconds, isNews, Duration.ZERO);
+    }
 }

@@ -12,6 +12,7 @@ import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class EndProblems {
 
     /** An end of at most this severity was planned, and is over when the pod runs again. */
     private static final int PLANNED = 10;
+
+    /** Workers that the kernel kills within this time are no loop. */
+    public static final Duration TOGETHER = Duration.ofSeconds(1);
 
     private static final int UNEXPLAINED = 50;
 
@@ -96,8 +100,7 @@ public final class EndProblems {
         EndedContainer only = end.disruption() == null && !end.containers().isEmpty()
                 ? end.containers().get(0)
                 : null;
-        OomIncident oom = end.oom();
-        String container = only != null ? only.container() : oom == null ? null : Known.text(oom.container());
+        String container = Known.text(end.container());
         Facts facts = Facts.ofEnd(end, container);
         Problem.Builder verdict = Problem.titled(
                         "ended with the cause " + end.cause().label())
@@ -148,28 +151,38 @@ public final class EndProblems {
     }
 
     /**
-     * Returns one problem for each kind of end, with a count. Its severity falls with its age.
+     * A termination with its verdict.
      *
-     * @param ends of one pod, the newest first
+     * @param problem as it was at the time of the termination
+     * @param severity now. It falls with the age
      */
-    public static List<Problem> summarize(
+    public record Judged(Termination end, Problem problem, double severity) {}
+
+    /** @param ends of one pod, the newest first */
+    public static List<Judged> judge(
             List<Termination> ends,
             Instant now,
             Function<Termination, Since> since,
             Consumer<RuntimeException> onFailure) {
-        Map<List<?>, Problem> byKind = new LinkedHashMap<>();
+        List<Judged> all = new ArrayList<>();
         for (Termination end : ends) {
             Problem problem = problem(end, onFailure);
             Since state = since.apply(end);
             if (state == Since.RUNS_AGAIN && isRepeated(end, ends)) {
                 state = Since.LOOPS;
             }
-            Problem aged = problem.toBuilder()
-                    .severity(aged(problem.severity(), Duration.between(end.time(), now), state))
-                    .build();
+            all.add(new Judged(end, problem, aged(problem.severity(), Duration.between(end.time(), now), state)));
+        }
+        return all;
+    }
+
+    /** Returns one problem for each kind of end, with a count. */
+    public static List<Problem> summarize(List<Judged> ends) {
+        Map<List<?>, Problem> byKind = new LinkedHashMap<>();
+        for (Judged each : ends) {
             byKind.merge(
-                    kindOf(end, problem),
-                    aged,
+                    kindOf(each.end, each.problem),
+                    each.problem.toBuilder().severity(each.severity).build(),
                     (last, earlier) -> last.toBuilder()
                             .severity(Math.max(last.severity(), earlier.severity()))
                             .count(last.count() + 1)
@@ -182,7 +195,7 @@ public final class EndProblems {
     private static boolean isRepeated(Termination end, List<Termination> all) {
         long earlier = all.stream()
                 .filter(other -> other.cause() == end.cause()
-                        && other.time().isBefore(end.time())
+                        && !other.time().plus(TOGETHER).isAfter(end.time())
                         && other.time().plus(LATELY).isAfter(end.time()))
                 .count();
         return earlier > (end.cause() == TerminationCause.ERROR ? 1 : 0);

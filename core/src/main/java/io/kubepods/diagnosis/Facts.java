@@ -92,19 +92,21 @@ public record Facts(
             List<Measurements> running) {}
 
     /**
-     * The node's memory.
+     * The node's memory, and what the agent knows of its pods.
      *
      * @param availableBytes MemAvailable, which includes the page cache
      * @param podsLimitBytes of all pods together
      * @param shortages the evictions and OOM kills of any pod for which the node lacked memory
+     * @param statusAge for how long the API server has not updated the pods
      */
     public record Node(
             @Nullable Long totalBytes,
             @Nullable Long availableBytes,
             @Nullable Long podsLimitBytes,
             List<Service> services,
-            List<Termination> shortages) {
-        public static final Node UNKNOWN = new Node(null, null, null, List.of(), List.of());
+            List<Termination> shortages,
+            Duration statusAge) {
+        public static final Node UNKNOWN = new Node(null, null, null, List.of(), List.of(), Duration.ZERO);
     }
 
     /** A cgroup outside the pods. */
@@ -145,8 +147,8 @@ public record Facts(
     public @Nullable Unready overdue() {
         List<Unready> all = pod == null ? List.of() : pod.lifecycle().unready();
         return all.stream()
-                .filter(each ->
-                        each.container().equals(Objects.requireNonNullElse(container, "")) && each.isOverdue(time))
+                .filter(each -> each.container().equals(Objects.requireNonNullElse(container, ""))
+                        && each.isOverdue(time.minus(node.statusAge)))
                 .findFirst()
                 .orElse(null);
     }

@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  * The node and its containers.
  *
  * @param containers worst first; includes stopped ones that ended abnormally in the last ten minutes
+ * @param alerts the open ones
  */
-public record NodeReport(Instant time, String kernel, Memory memory, List<ContainerReport> containers) {
+public record NodeReport(
+        Instant time, String kernel, Memory memory, List<ContainerReport> containers, List<AlertReport> alerts) {
     /**
      * @param availableBytes memory.available, as the kubelet computes it for evictions
      * @param evictionThresholdBytes the kubelet evicts pods if less is available; 0 for never

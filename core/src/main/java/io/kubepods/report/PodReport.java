@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param history of the running containers, and then of the terminations
  * @param droppedUntil the pod's last abnormal end may be missing, because the agent dropped records up to this time
  * @param listening the pod's TCP addresses, such as *:8080; empty if they are not known
+ * @param alerts the open ones, and then the reason for each warning that has none
  */
 public record PodReport(
         String namespace,
@@ -54,7 +55,8 @@ public record PodReport(
         List<TerminationReport.Entry> terminations,
         List<Timeline> history,
         @Nullable Instant droppedUntil,
-        List<String> listening)
+        List<String> listening,
+        List<AlertReport> alerts)
         implements PodName {
     /** The QoS class by the spec, by the pod's status and by its cgroup's directory, as the API spells it. */
     public record Qos(
@@ -120,6 +122,7 @@ public record PodReport(
         private List<Problem> problems = List.of();
         private List<Problem> notes = List.of();
         private List<String> listening = List.of();
+        private List<AlertReport> alerts = List.of();
         private List<String> notChecked = List.of();
         private Code<Resize> resize = Code.of(Resize.NONE);
         private Qos qos = new Qos(null, null, null, null);
@@ -208,6 +211,11 @@ public record PodReport(
             return this;
         }
 
+        public Builder alerts(List<AlertReport> value) {
+            alerts = value;
+            return this;
+        }
+
         public PodReport build() {
             return new PodReport(
                     namespace,
@@ -234,7 +242,8 @@ public record PodReport(
                     terminations,
                     history,
                     droppedUntil,
-                    listening);
+                    listening,
+                    alerts);
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.kubepods.sampler;
 
-import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomLedger;
+import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.linux.cgroup.HeapCapacity;
 import io.kubepods.linux.kernel.KernelDirectories;
@@ -106,7 +106,7 @@ public final class NodeSampler implements AutoCloseable {
         parts.runtimeWatcher.beforeSample(now);
         Forecaster.update(parts.model, parts.terminations.log());
         parts.model.setDiskSpace(parts.diskSpace.get());
-        parts.advisor.update(ooms(), now);
+        parts.advisor.update(now);
         return look.apply(parts.model);
     }
 
@@ -128,16 +128,17 @@ public final class NodeSampler implements AutoCloseable {
         return look.apply(parts.model);
     }
 
-    /** Returns the last OOM incidents, the newest first. */
-    public List<OomIncident> ooms() {
-        return oomHistory(OomHistory::incidents);
+    /** Returns what the kernel says about the last OOM kills, the newest first. */
+    public synchronized List<OomIncident> ooms() {
+        return parts.terminations.log().incidents();
     }
 
-    /** Runs {@code use} under the lock, without reading files. So do the next two methods. */
-    public synchronized <R> R oomHistory(Function<OomHistory, R> use) {
-        return use.apply(parts.oomHistory);
+    /** Call after the last tick. Returns the terminations that still wait for more facts. */
+    public synchronized List<Termination> finish() {
+        return parts.terminations.finish(parts.oomHistory);
     }
 
+    /** Runs {@code use} under the lock, without reading files. So does the next method. */
     synchronized <R> R oomLedger(Function<OomLedger, R> use) {
         return use.apply(parts.oomLedger);
     }

@@ -45,6 +45,7 @@ final class Parts {
     final Advisor advisor;
     final ProblemTracker problems;
     final OpenAlerts alerts;
+    final AlertUpdates alertUpdates = new AlertUpdates(this);
     final CgroupReader cgroups;
     private final PosixFiles posix;
     private final HeapCapacity room;
@@ -73,7 +74,7 @@ final class Parts {
         readers = new Readers(posix, values, cgroups, directories, procfs, tree);
         model = readers.model();
         terminations = new Terminations(model, readers.memories(), readers.oomHandlers(), pods);
-        oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations::add);
+        oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations.oomRecords());
         oomLedger = new OomLedger(oomHistory, pods);
         oomReader = new OomCauseReader(oomLedger, cgroups, directories);
         namespaces = new NamespaceCheck(cgroupfs, tree, readers.processes());

@@ -1,11 +1,8 @@
 package io.kubepods.sampler;
 
-import io.kubepods.alert.Harm;
-import io.kubepods.alert.NodeHarms;
 import io.kubepods.alert.OpenAlert;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.RaiseValues;
-import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomTotals;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.needs.UsageObserver;
@@ -17,14 +14,15 @@ import io.kubepods.report.AdviceReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.OngoingProblem;
+import io.kubepods.report.PodReport;
 import io.kubepods.report.TerminationReport;
 import io.kubepods.report.reporter.AdviceReporter;
+import io.kubepods.report.reporter.AlertReporter;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.report.reporter.NodeReporter;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Makes reports and fixes from a sampler's model. */
@@ -40,7 +38,8 @@ public final class Reports {
     public NodeReport node() {
         return sampler.sample(
                 Extra.OF_DIAGNOSIS,
-                model -> NodeReporter.report(model, oomTotals(), sampler.ooms(), ends(), this::pod, now()));
+                model -> NodeReporter.report(
+                        model, oomTotals(), ends(), this::pod, currentAlerts().open(), now()));
     }
 
     public AdviceReport advice() {
@@ -51,7 +50,7 @@ public final class Reports {
     }
 
     public IncidentReport ooms() {
-        return sampler.oomHistory(history -> IncidentReporter.ooms(history, this::withValues));
+        return sampler.terminations(all -> IncidentReporter.ooms(all.log(), this::withValues));
     }
 
     public TerminationReport terminations() {
@@ -65,16 +64,37 @@ public final class Reports {
 
     /** Returns the problems to export. Call within {@link NodeSampler#sample}. */
     public List<OngoingProblem> problems() {
-        return parts.problems.update(parts.model, sampler.ooms(), ends(), now(), parts.clock.getAsLong());
+        return parts.problems.update(parts.model, ends(), now(), parts.clock.getAsLong());
     }
 
     /** Returns the alerts to export. Call after {@link #problems}, within the same sample. */
     public List<OpenAlert> alerts() {
-        List<Harm> harms = new ArrayList<>(parts.problems.harms());
-        Duration downtime = Duration.ofNanos(sampler.oomHistory(OomHistory::downtimeNanos));
-        harms.addAll(NodeHarms.of(
-                parts.model.node().get(0), sampler.ooms(), ends(), downtime, parts.impairments.get(), now()));
-        return parts.alerts.update(harms, now());
+        parts.alertUpdates.update(now());
+        return parts.alerts.scrape(now());
+    }
+
+    /** Call after each tick. Updates the alerts if no scrape has done so since a termination. */
+    public void catchUpOnAlerts() {
+        synchronized (sampler) {
+            if (parts.alertUpdates.isOverdue(parts.clock.getAsLong())) {
+                sampler.sample(Set.of(), model -> currentAlerts());
+            }
+        }
+    }
+
+    /**
+     * Completes a pod's report. Call within {@link NodeSampler#sample}.
+     *
+     * @param only the name of a container; null for all
+     */
+    public PodReport withAlerts(PodReport.Builder report, @Nullable String only) {
+        return report.alerts(currentAlerts().of(report.build(), only)).build();
+    }
+
+    private AlertReporter currentAlerts() {
+        problems();
+        parts.alertUpdates.update(now());
+        return new AlertReporter(parts.alerts.statuses(), now());
     }
 
     /** Returns the addresses on which a pod listens. Call within {@link NodeSampler#sample}. */
@@ -94,7 +114,7 @@ public final class Reports {
         }
         Pod pod = pod(end.podUid());
         return sampler.recentSample(UsageObserver.MINUTE_NANOS, model -> {
-            parts.advisor.update(sampler.ooms(), parts.clock.getAsLong());
+            parts.advisor.update(parts.clock.getAsLong());
             return RaiseValues.addTo(
                     problem,
                     model.recommendation(end.namespace(), end.pod()),

@@ -28,14 +28,22 @@ public final class SavedState {
     }
 
     /** Continues the alerts. Call before the first tick. */
-    public void restore(List<SavedAlert> alerts) {
-        sampler.exclusively(() -> parts.alerts.restore(alerts, Instant.ofEpochMilli(parts.wallMillis.getAsLong())));
+    public void restore(List<SavedAlert> alerts, @Nullable Instant since) {
+        sampler.exclusively(
+                () -> parts.alerts.restore(alerts, since, Instant.ofEpochMilli(parts.wallMillis.getAsLong())));
     }
 
     /** For an agent without a saved state. The one in the previous pod has reported what happened well before this time. */
     public void replacePodAt(Instant time) {
         if (time.toEpochMilli() <= parts.wallMillis.getAsLong()) {
-            sampler.exclusively(() -> parts.alerts.takeOverAt(time));
+            sampler.exclusively(
+                    () -> parts.alerts.takeOverAt(time, Instant.ofEpochMilli(parts.wallMillis.getAsLong())));
+        }
+    }
+
+    public @Nullable Instant alertsSince() {
+        synchronized (sampler) {
+            return parts.alerts.since();
         }
     }
 

@@ -42,6 +42,7 @@ public final class Advisor {
 
     private final EndedInstances ended = new EndedInstances();
     private final KnownKills kills;
+    private final TerminationLog terminations;
 
     /** The running containers of jobs. */
     private final List<ContainerState> jobs = new ArrayList<>();
@@ -69,7 +70,9 @@ public final class Advisor {
         this.model = model;
         this.source = source;
         this.reader = new NeedsReader(model, reader, runtimes);
+        this.terminations = terminations;
         kills = new KnownKills(model, terminations);
+        model.findEarlyAdviceWith(this::recommendEarly);
     }
 
     /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
@@ -124,7 +127,8 @@ public final class Advisor {
     }
 
     /** Computes all values once a minute and after a kill. In between, it computes those of the pods that have changed. */
-    public void update(List<OomIncident> incidents, long now) {
+    public void update(long now) {
+        List<OomIncident> incidents = terminations.incidents();
         int enough = countObserved(model.shownContainers());
         boolean isDue = now - updatedAt >= UsageObserver.MINUTE_NANOS || !incidents.equals(ooms);
         int growingNow = countGrowing(model.shownContainers());
@@ -148,6 +152,16 @@ public final class Advisor {
         if (!all.equals(model.recommendations())) {
             model.setRecommendations(all);
         }
+    }
+
+    /** Includes the CPU limits of throttled containers that were not observed for ten minutes yet. */
+    private @Nullable PodRecommendation recommendEarly(PodState state) {
+        Pod pod = state.pod();
+        if (pod == null) {
+            return null;
+        }
+        Inputs inputs = new Inputs(pod, model.shownContainersOf(state), 0, 0, List.of(), List.of());
+        return new PodAdvisor(model, reader, kills, room).recommend(inputs, true, updatedAt);
     }
 
     private static int countObserved(List<ContainerState> containers) {
@@ -207,12 +221,21 @@ public final class Advisor {
                             state.pod(), () -> new Pod(state.uid(), "", state.name(), Map.of(), Pod.Info.UNKNOWN)),
                     containers)));
             for (Pod pod : withoutCgroup()) {
-                if (advisedLike(pod)
-                        .noneMatch(other -> isSameWork(pod, other) && names(pod).equals(names(other)))) {
+                if (!hasResizedSuccessor(pod)
+                        && advisedLike(pod)
+                                .noneMatch(other ->
+                                        isSameWork(pod, other) && names(pod).equals(names(other)))) {
                     add(pod, List.of());
                 }
             }
             return byName.values().stream().filter(Objects::nonNull).toList();
+        }
+
+        /** Reports find a recommendation by the pod's name. One for the old limits could lower the new ones. */
+        private boolean hasResizedSuccessor(Pod pod) {
+            return advisedLike(pod)
+                    .anyMatch(other -> other.name().equals(pod.name())
+                            && !other.info().resources().equals(pod.info().resources()));
         }
 
         /** The last run of each job, and pods that were killed or ended early. */
@@ -249,7 +272,7 @@ public final class Advisor {
                     killedRunsOf.getOrDefault(workload, List.of()));
             Result result = before.get(pod.uid());
             if (result == null || isOfAll || !result.inputs.equals(inputs)) {
-                Result computed = new Result(inputs, advisor.recommend(inputs, now));
+                Result computed = new Result(inputs, advisor.recommend(inputs, false, now));
                 result = result != null && result.equals(computed) ? result : computed; // the new one dies young
             }
             results.put(pod.uid(), result);

@@ -53,8 +53,9 @@ final class PodAdvisor {
         this.room = room;
     }
 
+    /** @param isEarly true to add a CPU limit for each throttled container, however short its observation */
     @Nullable
-    PodRecommendation recommend(Inputs inputs, long now) {
+    PodRecommendation recommend(Inputs inputs, boolean isEarly, long now) {
         Pod pod = inputs.pod;
         List<ContainerState> running = inputs.running;
         PodSpec spec = pod.info().spec();
@@ -79,6 +80,8 @@ final class PodAdvisor {
                 if (container.isHeldByPod() && !hasBusySidecar) {
                     heldByPod.add(Resource.CPU);
                 }
+            } else if (container != null && isEarly) {
+                needs = reader.ofRunning(container, now).onlyThrottledLimit();
             }
             needs = kills.addTo(withEnded(needs, inputs, name, container, now), spec, pod, name, container, heldByPod);
             for (Pod run : inputs.killedRuns) {
@@ -92,7 +95,7 @@ final class PodAdvisor {
             needs = trend == null ? needs : needs.withGrowth(trend.bytesPerSecond());
             boolean isNew = container != null && container.cgroup().isSeenFromBirth();
             if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
-                needs = reader.ofRunning(Objects.requireNonNull(container), now).inCrashLoop();
+                needs = reader.ofRunning(Objects.requireNonNull(container), now).onlyThrottledLimit();
             }
             for (Ended each : inputs.ended) {
                 if (each.isLike(pod, name)

@@ -63,7 +63,7 @@ class DiagnosisTest {
         List<Termination> ends = List.of(FactsText.end("cause=" + cause + ", time=" + secondsAgo));
         assertEquals(
                 severity,
-                EndProblems.summarize(ends, FactsText.NOW, end -> since, Assertions::fail)
+                EndProblems.summarize(EndProblems.judge(ends, FactsText.NOW, end -> since, Assertions::fail))
                         .get(0)
                         .severity());
     }
@@ -75,7 +75,9 @@ class DiagnosisTest {
                 .toList();
         assertEquals(
                 List.of("failed with exit code 1 (2 times, last 1 min ago)", "failed with exit code 2 (1 min ago)"),
-                EndProblems.summarize(ends, FactsText.NOW, end -> EndProblems.Since.DOWN, Assertions::fail).stream()
+                EndProblems.summarize(
+                                EndProblems.judge(ends, FactsText.NOW, end -> EndProblems.Since.DOWN, Assertions::fail))
+                        .stream()
                         .map(each -> ProblemLine.title(each, FactsText.NOW))
                         .toList());
     }

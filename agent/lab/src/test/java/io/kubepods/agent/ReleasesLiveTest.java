@@ -47,7 +47,7 @@ class ReleasesLiveTest {
     private static final List<String> FORMATS = List.of("text", "wide", "json", "yaml");
 
     /** These agents say what they can do, and their plugins have today's package. */
-    private static final Set<String> SINCE_ABILITIES = Set.of("1ed7e784", "40012ceb");
+    private static final Set<String> SINCE_ABILITIES = Set.of("1ed7e784", "40012ceb", "6b058f06");
 
     @TempDir
     private Path directory;
@@ -91,7 +91,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb"})
+    @ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06"})
     void aReleasedPluginReadsThisAgent(String commit) throws Exception {
 
         try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
@@ -192,7 +192,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb"})
+    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06"})
     void thisPluginReadsAReleasedAgent(String commit) throws Exception {
         try (RunningJar agent = RunningJar.of(command(commit, "--demo"));
                 SimulatedCluster cluster = new SimulatedCluster(directory)) {
@@ -296,17 +296,52 @@ class ReleasesLiveTest {
 
         byte[] written = Files.readAllBytes(state);
         assertTrue(new String(written, UTF_8).contains("\"alert\":\"oom\""));
-        for (String commit : List.of("7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb")) {
+        for (String commit :
+                List.of("7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06")) {
             Files.write(state, written);
             try (RunningJar agent = RunningJar.of(command(commit, flags))) {
                 assertEquals(oomCounts, counts(agent, "container_oom_kills"), commit);
                 assertEquals(ooms, records(get(agent, "oom").path("incidents")), commit);
-                if (Set.of("493012cb", "91f658b8", "1ed7e784", "40012ceb").contains(commit)) {
+                if (Set.of("493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06")
+                        .contains(commit)) {
                     assertEquals(ends, records(get(agent, "terminations").path("terminations")));
                     assertEquals(endCounts, counts(agent, "(container_terminations|pod_evictions)"));
                 }
             }
         }
+    }
+
+    /** Each agent adds a kill to the same alert. There are more kills than a container keeps timelines. */
+    @Test
+    void anAlertSurvivesARollbackAndTheNextUpgrade() throws Exception {
+        PlainNode node = nodeWithOnePod();
+        String[] flags = Stream.concat(
+                        Stream.of(node.flags()), Stream.of("--state.file=" + directory.resolve("state.json")))
+                .toArray(String[]::new);
+        List<String> before = List.of();
+        int kills = 6;
+        for (List<String> command :
+                List.of(RunningJar.command(flags), command("6b058f06", flags), RunningJar.command(flags))) {
+            try (RunningJar agent = RunningJar.of(command)) {
+                Wait.until("the pod's name", () -> agent.get("/metrics").contains("pod=\"web-0\""));
+                assertEquals(before, oomAlerts(agent));
+                node.oomKills(PlainNode.uid(1), PlainNode.id(1), ++kills);
+                String value = ".* " + kills + "(\\.0)?";
+                Wait.until("the kill's alert", () -> oomAlerts(agent).stream().anyMatch(line -> line.matches(value)));
+                assertEquals(kills, get(agent, "oom").path("incidents").size());
+                assertTrue(counts(agent, "container_oom_kills").get(0).matches(value));
+                before = oomAlerts(agent);
+                assertEquals(1, before.size());
+                agent.stop();
+            }
+        }
+    }
+
+    private static List<String> oomAlerts(RunningJar agent) throws IOException {
+        return agent.get("/metrics")
+                .lines()
+                .filter(line -> line.startsWith("kubepods_alert{") && line.contains("alert=\"oom\""))
+                .toList();
     }
 
     /** The demo has ends of every kind, but keeps no state itself. */

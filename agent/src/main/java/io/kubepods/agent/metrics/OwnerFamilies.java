@@ -5,7 +5,6 @@ import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.Scrape;
 import io.kubepods.agent.metrics.exposition.Table;
 import io.kubepods.diagnosis.Acceptance;
-import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
@@ -79,13 +78,12 @@ final class OwnerFamilies {
         return Acceptance.expand(pod.accepted()).map(id -> new Accepted(pod.namespace(), pod.name(), id));
     }
 
-    /** Returns one pod for each name. An OOM kill is counted some seconds before its termination is recorded. */
+    /** Returns one pod for each name. */
     private List<Pod> endedPods(List<PodState> running) {
         List<Termination> terminations = sampler.terminations(all -> all.log().all());
         Map<List<String>, Pod> byName = new LinkedHashMap<>();
-        Stream.concat(
-                        terminations.stream().map(Termination::podUid),
-                        sampler.ooms().stream().map(OomIncident::podUid))
+        terminations.stream()
+                .map(Termination::podUid)
                 .flatMap(uid -> Stream.ofNullable(new Reports(sampler).pod(uid)))
                 .forEach(pod -> byName.putIfAbsent(List.of(pod.namespace(), pod.name()), pod));
         running.forEach(pod -> byName.remove(List.of(pod.namespace(), pod.name())));

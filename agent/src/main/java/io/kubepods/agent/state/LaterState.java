@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -47,12 +48,15 @@ final class LaterState {
                 fields.putIfAbsent("limitSource", StringNode.valueOf(""));
             }
         }
-        for (JsonNode end : copy.at("/terminations/records")) {
-            replaceCause(end, TerminationCause.values());
-            replaceCause(end.path("oom"), OomCause.values());
+        for (String list : List.of("/terminations/records", "/terminations/olderKills")) {
+            for (JsonNode end : copy.at(list)) {
+                replaceCause(end, TerminationCause.values());
+                replaceCause(end.path("oom"), OomCause.values());
+            }
+            removeUnreadable(file, copy, list, Termination.class);
         }
         removeUnreadable(file, copy, "/ooms/incidents", OomIncident.class);
-        removeUnreadable(file, copy, "/terminations/records", Termination.class);
+
         removeUnreadable(file, copy, "/terminations/counts", TerminationCount.class);
         if (copy.at("/terminations/instances") instanceof ObjectNode instances
                 && !makeReadable(instances, Instances.class)) {
@@ -128,9 +132,9 @@ final class LaterState {
         for (int i = 0; written.isArray() && i < written.size(); i++) {
             List<Consumer<JsonNode>> inside = differences(written.get(i), known.get(i));
             if (!inside.isEmpty()) {
-                List<JsonNode> identity = identity(known.get(i));
+                Predicate<JsonNode> isSame = sameAs(known.get(i));
                 found.add(next -> next.valueStream()
-                        .filter(each -> identity(each).equals(identity))
+                        .filter(isSame)
                         .findFirst()
                         .ifPresent(element -> inside.forEach(part -> part.accept(element))));
             }
@@ -149,13 +153,14 @@ final class LaterState {
         }
     }
 
-    private static List<JsonNode> identity(JsonNode element) {
+    private static Predicate<JsonNode> sameAs(JsonNode element) {
         for (List<String> fields : IDENTITIES) {
-            if (!element.at(fields.get(0)).isMissingNode()) {
-                return fields.stream().map(element::at).toList();
+            if (element.hasNonNull(fields.get(0).substring(1))) {
+                List<JsonNode> identity = fields.stream().map(element::at).toList();
+                return other -> fields.stream().map(other::at).toList().equals(identity);
             }
         }
-        return List.of(element);
+        return element::equals;
     }
 
     int unreadRecords() {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -29,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 public final class StateFile {
     private static final Logger log = LoggerFactory.getLogger(StateFile.class);
     private static final int VERSION = 1;
+    private static final String ALERTS_SINCE = "alertsSinceMillis";
 
     private final Path file;
     private final ChangeLog changes;
@@ -39,10 +41,18 @@ public final class StateFile {
     private final OncePerHour warning = new OncePerHour();
     private LaterState later = new LaterState();
 
-    /** Older agents neither write nor read the terminations and the alerts. */
-    public record State(OomState ooms, TerminationLog.State terminations, List<SavedAlert> alerts) {
+    /**
+     * Older agents neither write nor read the terminations and the alerts.
+     *
+     * @param alertsSince earlier terminations open no alert
+     */
+    public record State(
+            OomState ooms,
+            TerminationLog.State terminations,
+            List<SavedAlert> alerts,
+            @Nullable Instant alertsSince) {
         public State(OomState ooms, TerminationLog.State terminations) {
-            this(ooms, terminations, List.of());
+            this(ooms, terminations, List.of(), null);
         }
     }
 
@@ -124,7 +134,12 @@ public final class StateFile {
         JsonNode readable = unknown.readable(written);
         OomState ooms = StateJson.MAPPER.treeToValue(readable.required("ooms"), OomState.class);
 
-        State state = new State(ooms, terminations(readable), alerts(readable));
+        List<SavedAlert> alerts = alerts(readable);
+        // Without the alerts, it is not known which terminations have had one.
+        long since = alerts.size() == readable.path("alerts").size()
+                ? readable.path(ALERTS_SINCE).longValue(0)
+                : 0;
+        State state = new State(ooms, terminations(readable), alerts, since == 0 ? null : Instant.ofEpochMilli(since));
         if (state.terminations.equals(TerminationLog.State.EMPTY)) {
             written.asObject().remove("terminations"); // damage is not written back
         }
@@ -143,12 +158,22 @@ public final class StateFile {
             return Optional.of(state);
         }
         log.info("State file {} is from an earlier boot. Its records are kept.", file);
-        return Optional.of(new State(ooms.afterReboot(), state.terminations.afterReboot(), state.alerts));
+        return Optional.of(
+                new State(ooms.afterReboot(), state.terminations.afterReboot(), state.alerts, state.alertsSince));
     }
 
     private static byte[] json(State state) {
         return StateJson.MAPPER.writeValueAsBytes(Map.of(
-                "version", VERSION, "ooms", state.ooms, "terminations", state.terminations, "alerts", state.alerts));
+                "version",
+                VERSION,
+                "ooms",
+                state.ooms,
+                "terminations",
+                state.terminations,
+                "alerts",
+                state.alerts,
+                ALERTS_SINCE,
+                state.alertsSince == null ? 0 : state.alertsSince.toEpochMilli()));
     }
 
     private TerminationLog.State terminations(JsonNode written) {

@@ -1,9 +1,10 @@
 package io.kubepods.agent.state;
 
-import io.kubepods.ends.oom.OomState;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.SavedState;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Decides when the state file is written. Used by the tick thread, and after its end by the thread that stops the agent. */
 public final class StateSaver {
@@ -59,9 +60,8 @@ public final class StateSaver {
     }
 
     private void save(long now, boolean withFloors) {
-        saved.markUnsaved();
-        OomState state = saved.takeOoms(file.bootId());
-        if (state != null && !file.write(withTheRest(state), now)) {
+        StateFile.State state = takeState();
+        if (state != null && !file.write(state, now)) {
             saved.markUnsaved();
         }
         if (withFloors) {
@@ -69,7 +69,14 @@ public final class StateSaver {
         }
     }
 
-    private StateFile.State withTheRest(OomState ooms) {
-        return new StateFile.State(ooms, sampler.terminations(all -> all.log().save()), saved.takeAlerts());
+    /** A tick between the parts would save the record of a kill without its count. */
+    private StateFile.@Nullable State takeState() {
+        return sampler.terminations(all -> {
+                    saved.markUnsaved();
+                    return Optional.ofNullable(saved.takeOoms(file.bootId()))
+                            .map(ooms -> new StateFile.State(
+                                    ooms, all.log().save(), saved.takeAlerts(), saved.alertsSince()));
+                })
+                .orElse(null);
     }
 }

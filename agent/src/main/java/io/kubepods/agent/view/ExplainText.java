@@ -50,7 +50,7 @@ public final class ExplainText {
 
     private static List<String> verdict(PodReport pod, ProblemText text, Diagnosis diagnosis) {
         List<String> lines = new ArrayList<>(List.of("Pod " + pod.podPath() + ": " + status(pod), ""));
-        lines.addAll(text.of(diagnosis));
+        lines.addAll(text.of(diagnosis, pod.alerts(), ProblemText.NO_PROBLEM));
         lines.remove(lines.size() - 1); // the next part begins with its own empty line
         return lines;
     }

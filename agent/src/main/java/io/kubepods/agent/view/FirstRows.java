@@ -35,8 +35,8 @@ public final class FirstRows {
         List<ContainerReport> rows = order.get().sort(node.containers());
         long inTrouble =
                 rows.stream().skip(limit).filter(row -> row.trouble() > 0).count();
-        Response first =
-                asJson.apply(new NodeReport(node.time(), node.kernel(), node.memory(), rows.subList(0, limit)));
+        Response first = asJson.apply(
+                new NodeReport(node.time(), node.kernel(), node.memory(), rows.subList(0, limit), node.alerts()));
         Map<String, String> headers = new TreeMap<>(first.headers());
         headers.put(OMITTED, String.valueOf(rows.size() - limit));
         headers.put(OMITTED_IN_TROUBLE, String.valueOf(inTrouble));

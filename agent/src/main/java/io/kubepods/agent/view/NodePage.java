@@ -73,6 +73,7 @@ record NodePage(
         NodeReport.Memory memory = node.memory();
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("With problems", withProblems + " of " + HumanUnits.count(selected.size(), "container"));
+        facts.put("Open alerts", Integer.toString(node.alerts().size()));
         facts.put(
                 "Memory available",
                 HumanUnits.bytes(memory.availableBytes()) + " of " + HumanUnits.bytes(memory.totalBytes()));

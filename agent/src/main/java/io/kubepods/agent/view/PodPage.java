@@ -4,6 +4,7 @@ import io.kubepods.agent.server.http.Response;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.report.AlertReport;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
@@ -52,6 +53,10 @@ record PodPage(NodeReport node, String name, @Nullable PodReport pod, String err
                         .toList(),
                 List.of(),
                 List.of());
+    }
+
+    List<AlertReport> alerts() {
+        return pod == null ? List.of() : pod.alerts();
     }
 
     String hint(Problem note) {

@@ -1,6 +1,5 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.measure.node.ContainerState;
@@ -47,16 +46,14 @@ public final class PodSearch {
     public static PodReport explain(NodeSampler sampler, String asked) {
         return sampler.sample(
                 Extra.OF_DIAGNOSIS,
-                model -> sampler.terminations(
-                        ends -> sampler.oomHistory(ooms -> explain(model, ooms, ends, new Reports(sampler), asked))));
+                model -> sampler.terminations(ends -> explain(model, ends, new Reports(sampler), asked)));
     }
 
-    private static PodReport explain(
-            NodeModel model, OomHistory ooms, Terminations terminations, Reports reports, String asked) {
+    private static PodReport explain(NodeModel model, Terminations terminations, Reports reports, String asked) {
         String[] parts = asked.split("/", -1);
         Map<String, PodState> running = new LinkedHashMap<>();
         model.shownPods().forEach(pod -> running.put(pod.toString(), pod));
-        Map<String, List<Termination>> ended = terminations.log().all().stream()
+        Map<String, List<Termination>> ended = terminations.log().detailed().stream()
                 .filter(end -> !end.pod().isEmpty())
                 .collect(Collectors.groupingBy(
                         end -> end.namespace() + "/" + end.pod(), LinkedHashMap::new, Collectors.toList()));
@@ -73,8 +70,7 @@ public final class PodSearch {
             List<String> names = Stream.concat(running.keySet().stream(), ended.keySet().stream())
                     .distinct()
                     .toList();
-            Instant dropped =
-                    parts.length < 2 ? null : PodReporter.droppedUntil(parts[0], parts[1], ooms, terminations);
+            Instant dropped = parts.length < 2 ? null : PodReporter.droppedUntil(parts[0], parts[1], terminations);
             if (dropped != null) {
                 throw new NotFoundException(
                         "There is no known pod " + asked + " on this node. An abnormal end up to "
@@ -94,11 +90,11 @@ public final class PodSearch {
             if (ends.isEmpty()) {
                 throw notFound("container " + only + " of " + pods.get(0), asked, pods, "");
             }
-            return PodReporter.ended(model, ends, only, ooms, terminations, reports::pod);
+            return reports.withAlerts(PodReporter.ended(model, ends, only, terminations, reports::pod), only);
         }
-        PodReport report = PodReporter.report(model, pod, only, ooms, terminations, reports::pod)
-                .listening(reports.listeners(pod))
-                .build();
+        PodReport report = reports.withAlerts(
+                PodReporter.report(model, pod, only, terminations, reports::pod).listening(reports.listeners(pod)),
+                only);
         if (only != null
                 && report.containers().isEmpty()
                 && report.restarts().isEmpty()

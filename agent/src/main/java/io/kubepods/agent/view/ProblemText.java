@@ -5,11 +5,13 @@ import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.measure.history.Timeline;
+import io.kubepods.report.AlertReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -41,17 +43,26 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
 
     /** The problems, the notes, and what was not checked, with an empty line after each part. */
     public List<String> of(Diagnosis diagnosis) {
-        return of(diagnosis, NO_PROBLEM);
+        return of(diagnosis, List.of(), NO_PROBLEM);
     }
 
-    public List<String> of(Diagnosis diagnosis, String ifHealthy) {
+    public List<String> of(Diagnosis diagnosis, List<AlertReport> alerts, String ifHealthy) {
         List<String> lines = new ArrayList<>();
         List<Problem> first = diagnosis.first();
         if (first.isEmpty()) {
-            lines.addAll(List.of(ifHealthy, ""));
+            lines.addAll(List.of(withoutProblem(alerts, ifHealthy), ""));
         }
         for (Problem problem : first) {
             lines.addAll(of(problem));
+            lines.add("");
+        }
+        for (AlertReport alert : alerts) {
+            lines.addAll(
+                    alert.isOpen()
+                            ? wrapped("Alert: ", sentence(alert, diagnosis))
+                            : wrapped("", "  ", alert.sentence()));
+        }
+        if (!alerts.isEmpty()) {
             lines.add("");
         }
         for (Problem note : diagnosis.laterNotes()) {
@@ -63,6 +74,23 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
             lines.add("");
         }
         return lines;
+    }
+
+    static String withoutProblem(List<AlertReport> alerts, String ifHealthy) {
+        return alerts.stream().anyMatch(AlertReport::isOpen)
+                ? "Nothing is wrong at this moment, but an alert is still open."
+                : ifHealthy;
+    }
+
+    /** Adds the alert's value, unless a problem has a newer one. */
+    static String sentence(AlertReport alert, Diagnosis diagnosis) {
+        boolean hasFix = diagnosis.problems().stream()
+                .filter(each -> Objects.equals(each.container(), alert.container()))
+                .flatMap(each -> each.edits().stream())
+                .anyMatch(edit -> edit.field().equals(alert.setting()));
+        return !alert.isOpen() || hasFix || alert.recommended() == null
+                ? alert.sentence()
+                : alert.sentence() + " The alert recommends " + alert.setting() + ": " + alert.recommended() + ".";
     }
 
     /** Only the title's first line is not indented. */

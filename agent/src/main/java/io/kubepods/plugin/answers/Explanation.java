@@ -9,6 +9,7 @@ import io.kubepods.plugin.check.workload.RolloutVerdict;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
+import io.kubepods.report.AlertReport;
 import io.kubepods.report.PodName;
 import io.kubepods.report.PodReport;
 import java.util.List;
@@ -65,6 +66,14 @@ public record Explanation(
             implements PodName {
         public boolean isDeleted() {
             return status.equals(DELETED);
+        }
+
+        public List<AlertReport> alerts() {
+            return report == null ? List.of() : report.alerts();
+        }
+
+        public boolean hasOpenAlert() {
+            return alerts().stream().anyMatch(AlertReport::isOpen);
         }
 
         public Diagnosis diagnosis() {

@@ -8,7 +8,9 @@ import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.judge.Judge;
 import io.kubepods.plugin.judge.Verdicts;
+import io.kubepods.report.AlertReport;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param pods the number that was checked
  * @param recovered the number of pods that have failed earlier, and have been ready for a while or were replaced
  * @param node null unless one node was selected
+ * @param alerts the open ones
  */
 public record Overview(
         Instant time,
@@ -29,7 +32,10 @@ public record Overview(
         int recovered,
         List<Entry> causes,
         List<String> notChecked,
-        @Nullable NodeSummary node) {
+        @Nullable NodeSummary node,
+        List<OpenAlert> alerts) {
+    public record OpenAlert(String node, AlertReport alert) {}
+
     /**
      * @param subject what is at fault: a workload, a pod without one, a Service, a node or a quota
      * @param example the pod or other object of which {@code problem} is the verdict
@@ -69,7 +75,11 @@ public record Overview(
                 symptoms.recovered(),
                 new CauseGroups(symptoms.all(), snapshot.api().surroundings().services()).entries(),
                 List.copyOf(notChecked),
-                node);
+                node,
+                snapshot.agents().rows().alerts().stream()
+                        .map(each -> new OpenAlert(each.node(), each.value()))
+                        .sorted(Comparator.comparing(OpenAlert::node).thenComparing(each -> each.alert.podPath()))
+                        .toList());
     }
 
     public Overview map(UnaryOperator<Problem> change) {
@@ -79,6 +89,6 @@ public record Overview(
     }
 
     public Overview with(List<Entry> entries) {
-        return new Overview(time, coverage, pods, recovered, entries, notChecked, node);
+        return new Overview(time, coverage, pods, recovered, entries, notChecked, node, alerts);
     }
 }

@@ -247,7 +247,7 @@ record End(Problem problem, Termination facts, boolean isRecorded) {
     }
 
     static Problem aged(Termination end, @Nullable ApiPod pod, Instant now) {
-        return EndProblems.summarize(List.of(end), now, each -> since(each, pod), bug -> {})
+        return EndProblems.summarize(EndProblems.judge(List.of(end), now, each -> since(each, pod), bug -> {}))
                 .get(0);
     }
 

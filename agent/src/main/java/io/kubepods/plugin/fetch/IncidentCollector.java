@@ -101,7 +101,7 @@ final class IncidentCollector {
         ends.stream()
                 .filter(end -> !end.time().isBefore(since))
                 .forEach(end -> add(new OnNode<>(node, end), isSelected, terminations));
-        // An agent keeps an OOM kill longer than its termination, which says more.
+        // Only this route has the older kills.
         kills.incidents().stream()
                 .filter(oom -> !oom.time().isBefore(since) && ends.stream().noneMatch(end -> isSame(end, oom)))
                 .forEach(oom -> add(new OnNode<>(node, oom), isSelected, ooms));

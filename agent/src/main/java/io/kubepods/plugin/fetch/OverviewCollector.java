@@ -5,6 +5,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import io.kubepods.plugin.fetch.Snapshot.OnNode;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.report.AlertReport;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.TerminationReport;
@@ -30,6 +31,7 @@ final class OverviewCollector {
     private final Set<String> troubledPods = ConcurrentHashMap.newKeySet();
     private final Queue<OnNode<ContainerReport>> rows = new ConcurrentLinkedQueue<>();
     private final Queue<OnNode<TerminationReport.Entry>> terminations = new ConcurrentLinkedQueue<>();
+    private final Queue<OnNode<AlertReport>> alerts = new ConcurrentLinkedQueue<>();
     private volatile NodeReport.@Nullable Memory nodeMemory;
 
     OverviewCollector(Collector sources, Selection selection) {
@@ -75,7 +77,7 @@ final class OverviewCollector {
                         List.of(),
                         List.copyOf(terminations),
                         List.of(),
-                        new Snapshot.Rows(List.copyOf(rows), 0, 0, nodeMemory)));
+                        new Snapshot.Rows(List.copyOf(rows), 0, 0, nodeMemory, List.copyOf(alerts))));
     }
 
     private boolean isOneNode() {
@@ -99,6 +101,9 @@ final class OverviewCollector {
     private void ask(String node, Agents.Connection agent) throws IOException, InterruptedException {
         NodeReport report = agent.report("/api/v1/node", NodeReport.class);
         nodeMemory = isOneNode() ? report.memory() : null;
+        report.alerts().stream()
+                .filter(selection.filter(List.of()))
+                .forEach(alert -> alerts.add(new OnNode<>(node, alert)));
         List<ContainerReport> selected =
                 report.containers().stream().filter(selection.filter(List.of())).toList();
         selected.stream().filter(row -> row.trouble() > 0).forEach(row -> troubledPods.add(row.podPath()));

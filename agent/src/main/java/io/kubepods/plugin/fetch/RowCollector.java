@@ -174,7 +174,8 @@ final class RowCollector {
                 Stream.concat(ofListedPods.stream(), worstOthers.stream()).toList(),
                 omitted + unmeasured,
                 omittedInTrouble,
-                nodeMemory);
+                nodeMemory,
+                List.of());
     }
 
     /** By node. */

@@ -11,6 +11,7 @@ import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.plugin.objects.Inventory;
+import io.kubepods.report.AlertReport;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
@@ -138,13 +139,15 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
      *
      * @param omitted the number of other rows, of which {@code omittedInTrouble} have a problem
      * @param nodeMemory null unless one node was selected
+     * @param alerts the open ones; only for an overview
      */
     public record Rows(
             List<OnNode<ContainerReport>> kept,
             int omitted,
             int omittedInTrouble,
-            NodeReport.@Nullable Memory nodeMemory) {
-        public static final Rows NONE = new Rows(List.of(), 0, 0, null);
+            NodeReport.@Nullable Memory nodeMemory,
+            List<OnNode<AlertReport>> alerts) {
+        public static final Rows NONE = new Rows(List.of(), 0, 0, null, List.of());
     }
 
     public record OnNode<T>(String node, T value) {}

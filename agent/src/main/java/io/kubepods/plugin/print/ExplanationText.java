@@ -6,6 +6,7 @@ import io.kubepods.agent.view.AdviceText;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.SpecText;
+import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
@@ -22,6 +23,7 @@ import io.kubepods.plugin.check.TemplateDifference;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
 import io.kubepods.plugin.objects.Destination;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.report.AlertReport;
 import io.kubepods.report.PodReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +61,7 @@ public record ExplanationText(
         printOwn(explanation, false);
         if (explanation.problems().isEmpty()
                 && explanation.pods().stream()
-                        .allMatch(pod -> pod.diagnosis().first().isEmpty())) {
+                        .allMatch(pod -> pod.diagnosis().first().isEmpty() && !pod.hasOpenAlert())) {
             terminal.line(OverviewText.NOT_COVERED);
         }
     }
@@ -161,8 +163,20 @@ public record ExplanationText(
                 new ProblemText(columns, now, report == null ? List.of() : report.history())
                         .of(
                                 isWide ? diagnosis : diagnosis.withoutStyle(),
+                                alerts(pod),
                                 isAfterProblem ? ELSEWHERE : ProblemText.NO_PROBLEM),
                 diagnosis.first());
+    }
+
+    /** Events can change the agent's verdict. Its reason for a missing alert is then left out. */
+    private List<AlertReport> alerts(Replica pod) {
+        return pod.alerts().stream()
+                .filter(each -> container.isEmpty() || each.container() == null || container.equals(each.container()))
+                .filter(each -> each.isOpen()
+                        || pod.problems().stream()
+                                .anyMatch(problem ->
+                                        Acceptance.isAccepted(String.valueOf(each.problem()), List.of(problem.id()))))
+                .toList();
     }
 
     private static String status(Replica pod) {
@@ -172,7 +186,8 @@ public record ExplanationText(
     private void replicas(List<Replica> pods, boolean hasProblem) {
         List<Replica> worstFirst = pods.stream()
                 .sorted(Comparator.comparing((Replica pod) -> -pod.diagnosis().severity())
-                        .thenComparing(pod -> pod.diagnosis().first().isEmpty()))
+                        .thenComparing(pod -> pod.diagnosis().first().isEmpty())
+                        .thenComparing(pod -> !pod.hasOpenAlert()))
                 .toList();
         List<List<Replica>> groups = ClusterText.groups(worstFirst, ExplanationText::kindOfVerdict).stream()
                 .flatMap(ExplanationText::byLoggedCause)
@@ -217,7 +232,7 @@ public record ExplanationText(
                 pod.problems().stream().anyMatch(each -> !each.changed().isEmpty());
         boolean hasLog =
                 pod.diagnosis().first().stream().anyMatch(each -> !each.log().isEmpty());
-        return (hasChanges ? 2 : 0) + (hasLog ? 1 : 0);
+        return (hasChanges ? 4 : 0) + (hasLog ? 2 : 0) + (pod.hasOpenAlert() ? 1 : 0);
     }
 
     /** Such a problem comes and goes in a crash loop. */
@@ -233,7 +248,10 @@ public record ExplanationText(
     private static Object kindOfVerdict(Replica pod) {
         if (pod.diagnosis().first().isEmpty()) {
             return Arrays.asList(
-                    pod.status(), pod.report() == null, pod.notes().stream().anyMatch(Startup.STARTING::matches));
+                    pod.status(),
+                    pod.report() == null,
+                    pod.hasOpenAlert(),
+                    pod.notes().stream().anyMatch(Startup.STARTING::matches));
         }
         return pod.diagnosis().first().stream()
                 .filter(each -> !isPhaseOfLoop(each, pod))

@@ -36,6 +36,7 @@ public record OverviewText(
 
     private static final int MAX_ENTRIES = 10;
     private static final int MAX_NAMES = 4;
+    private static final int MAX_ALERTS = 2;
 
     public OverviewText {
         columns = Math.min(MAX_COLUMNS, columns);
@@ -46,14 +47,19 @@ public record OverviewText(
         NodeSummary node = overview.node();
         List<String> ofNode = node == null ? List.of() : NodeText.of(node, text);
         ofNode.forEach(terminal::line);
+        List<String> alerts = alerts(overview, text);
         String pods = HumanUnits.count(overview.pods(), "pod") + selection.words();
         if (overview.causes().isEmpty()) {
-            terminal.line("No problem found in " + pods + ".");
+            terminal.line(
+                    overview.alerts().isEmpty()
+                            ? "No problem found in " + pods + "."
+                            : "Nothing is wrong in " + pods + " at this moment.");
             terminal.line(NOT_COVERED);
         } else {
             terminal.line(HumanUnits.count(overview.causes().size(), "cause") + " of trouble among " + pods + ".");
-            entries(overview.causes(), text, LINES_OF_ENTRIES - ofNode.size());
+            entries(overview.causes(), text, LINES_OF_ENTRIES - ofNode.size() - alerts.size());
         }
+        alerts.forEach(terminal::line);
         if (overview.recovered() > 0) {
             terminal.line("Left out: earlier failures of " + HumanUnits.count(overview.recovered(), "pod")
                     + ". The command incidents lists them.");
@@ -63,6 +69,19 @@ public record OverviewText(
                     .forEach(terminal::line);
         }
         new ClusterText(terminal, isWide).coverage(overview.coverage());
+    }
+
+    private List<String> alerts(Overview overview, ProblemText text) {
+        List<String> names = overview.alerts().stream()
+                .map(each -> each.alert().name() + " ("
+                        + (each.alert().pod() == null
+                                ? "node/" + each.node()
+                                : each.alert().podPath()) + ")")
+                .distinct()
+                .toList();
+        return names.isEmpty()
+                ? List.of()
+                : text.wrapped("Open alerts: ", ClusterText.names(names, isWide ? Integer.MAX_VALUE : MAX_ALERTS));
     }
 
     private void entries(List<Overview.Entry> all, ProblemText text, int lines) {

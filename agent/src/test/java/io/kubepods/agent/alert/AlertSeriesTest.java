@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.AlertNode;
-import io.kubepods.agent.support.AlertNode.TestPod;
+import io.kubepods.agent.support.TestPod;
 import io.kubepods.alert.OpenAlerts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,7 +114,7 @@ class AlertSeriesTest {
         api.resize(200, 512);
         node.pass(20 * MINUTE);
 
-        assertSpans("oom api-0 0-4", "oom_loop api-0 2-4");
+        assertSpans("oom api-0 0-2", "oom_loop api-0 2-2");
     }
 
     @Test

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The code of each commit wrote its state file, with OOMs and terminations of many causes. The files must not be regenerated. */
 @ParameterizedClass
-@ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb"})
+@ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06"})
 class ReleasedStateTest {
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -43,7 +43,8 @@ class ReleasedStateTest {
         StateFile.open(file, node.procfs)
                 .write(state, 0); // another instance, which cannot write back what was not read
         JsonNode read = JSON.readTree(Files.readString(file));
-        for (String part : List.of("ooms", "terminations")) {
+        for (String part :
+                written.has("alerts") ? List.of("ooms", "terminations", "alerts") : List.of("ooms", "terminations")) {
             assertKept(part, written.path(part), read.path(part));
         }
     }

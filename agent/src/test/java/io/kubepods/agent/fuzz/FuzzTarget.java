@@ -19,8 +19,8 @@ import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.ReportJson;
-import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomState;
+import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.kernel.Errno;
@@ -142,8 +142,8 @@ enum FuzzTarget {
                 for (int tick = 0; tick < 4; tick++) {
                     sampler.tick();
                 }
-                for (OomIncident incident : sampler.ooms()) {
-                    isOneLine(IncidentReporter.line(incident));
+                for (Termination kill : sampler.terminations(all -> all.log().kills())) {
+                    isOneLine(IncidentReporter.killLine(kill));
                 }
                 ReportJson.indented(new Reports(sampler).ooms());
             }
@@ -277,8 +277,9 @@ enum FuzzTarget {
                 return;
             }
             try (NodeSampler sampler = NODE.sampler(pods())) {
-                new SavedState(sampler).restore(read.get().ooms());
+
                 sampler.terminations(Terminations::log).restore(read.get().terminations(), 0);
+                new SavedState(sampler).restore(read.get().ooms());
                 sampler.tick();
                 sampler.tick();
                 Exposition.parse(metrics(sampler))

@@ -110,7 +110,7 @@ class LaterStateTest {
         TerminationLog.State ends = state.terminations();
 
         TerminationLog.State fewer = new TerminationLog.State(
-                ends.records().subList(1, 4), ends.counts(), ends.forgottenUntil(), null, null, null, null);
+                ends.records().subList(1, 4), ends.counts(), ends.forgottenUntil(), null, null, null, null, null);
         file.write(new StateFile.State(state.ooms(), fewer), 0);
 
         assertEquals(
@@ -142,9 +142,10 @@ class LaterStateTest {
     private JsonNode restartAndSave() throws IOException {
         JSON.writeValue(path, later);
         StateFile.State state = file.read().orElseThrow();
-        new SavedState(sampler).restore(state.ooms());
+
         TerminationLog log = sampler.terminations(Terminations::log);
         log.restore(state.terminations(), 0);
+        new SavedState(sampler).restore(state.ooms());
         sampler.tick();
         new SavedState(sampler).markUnsaved();
         OomState ooms = Objects.requireNonNull(new SavedState(sampler).takeOoms("the-boot"));

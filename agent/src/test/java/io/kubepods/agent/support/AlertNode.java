@@ -1,11 +1,5 @@
 package io.kubepods.agent.support;
 
-import static io.kubepods.PlainNode.containerPath;
-import static io.kubepods.PlainNode.id;
-import static io.kubepods.PlainNode.podPath;
-import static io.kubepods.PlainNode.uid;
-
-import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.metrics.MetricSettings;
@@ -13,7 +7,10 @@ import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.view.ExplainText;
+import io.kubepods.agent.view.PodSearch;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.report.PodReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,11 +34,14 @@ public final class AlertNode implements AutoCloseable {
 
     public final Instant start;
     public final int scrapeSeconds;
-    private final ApiPods pods;
+    private final Map<String, Pod> inApi = new LinkedHashMap<>();
     private final MetricSettings settings;
-    private final List<TestPod> running = new ArrayList<>();
+    final List<TestPod> running = new ArrayList<>();
     private final Set<Integer> failedScrapes = new HashSet<>();
+    private ApiPods pods;
     private NodeMetrics metrics;
+    private boolean isApiUp = true;
+    private boolean isScraperUp = true;
     private int second;
     private int ids;
 
@@ -70,14 +71,70 @@ public final class AlertNode implements AutoCloseable {
 
     /** Starts a pod of a StatefulSet, which has been running for an hour. */
     public TestPod run(String namespace, String name) {
-        return new TestPod(namespace, name, "StatefulSet");
+        return new TestPod(this, namespace, name, "StatefulSet").start();
     }
 
     public TestPod runJob(String namespace, String name) {
-        return new TestPod(namespace, name, "Job");
+        return new TestPod(this, namespace, name, "Job").start();
+    }
+
+    /** Like {@link #run}, but with a second container. */
+    public TestPod runWithSidecar(String namespace, String name) {
+        return new TestPod(this, namespace, name, "StatefulSet").withSidecar().start();
+    }
+
+    /** Returns a pod of a StatefulSet whose containers are still being created. */
+    public TestPod schedule(String namespace, String name) {
+        return new TestPod(this, namespace, name, "StatefulSet").show();
+    }
+
+    int nextId() {
+        return ++ids;
+    }
+
+    void put(Pod pod) {
+        inApi.put(pod.uid(), pod);
+        if (isApiUp) {
+            pods.put(pod);
+        }
+    }
+
+    void remove(Pod pod) {
+        inApi.remove(pod.uid());
+        if (isApiUp) {
+            pods.remove(pod);
+        }
+    }
+
+    public void setApiUp(boolean isUp) {
+        isApiUp = isUp;
+        if (isUp) {
+            pods.connect(inApi.values());
+        } else {
+            pods.disconnect();
+        }
+    }
+
+    public void setScraperUp(boolean isUp) {
+        isScraperUp = isUp;
+    }
+
+    public boolean isScraped() {
+        return isScraperUp && agent.isRunning();
+    }
+
+    public PodReport report(String pod) {
+        return PodSearch.explain(agent.sampler(), pod);
+    }
+
+    /** Returns the answer in one line. */
+    public String explain(String pod) {
+        return ExplainText.of(report(pod), 120).replaceAll("\\s+", " ");
     }
 
     public void startAgent() {
+        pods = new ApiPods(node.clock::nanos);
+        setApiUp(isApiUp);
         agent.start();
         metrics = new NodeMetrics(agent.sampler(), settings);
     }
@@ -97,10 +154,10 @@ public final class AlertNode implements AutoCloseable {
     }
 
     private void scrape() throws IOException {
-        if (!agent.isRunning()) {
+        if (!isScraped()) {
             failedScrapes.add(scrapes.size());
         }
-        scrapes.add(agent.isRunning() ? ServedCounters.read(metrics, Format.TEXT) : List.of());
+        scrapes.add(isScraped() ? ServedCounters.read(metrics, Format.TEXT) : List.of());
     }
 
     /** Runs the event at the start of each interval. */
@@ -136,170 +193,5 @@ public final class AlertNode implements AutoCloseable {
     @Override
     public void close() {
         agent.close();
-    }
-
-    /** A pod with the container main, and limits of 200m and 256Mi. */
-    public final class TestPod {
-        private final String namespace;
-        private final String name;
-        private final String kind;
-        private final int number = ++ids;
-        private int container;
-        private int restarts;
-        private int generation = 1;
-        private int cpuMillis = 200;
-        private int mebibytes = 256;
-        private String accepted = "";
-        private Instant startedAt = node.clock.instant().minusSeconds(3_600);
-        private String probe = "";
-        private String lastState = "";
-        private String status = "";
-        private int busyPeriods;
-        private long usedPeriods;
-
-        private TestPod(String namespace, String name, String kind) {
-            this.namespace = namespace;
-            this.name = name;
-            this.kind = kind;
-            running.add(this);
-            startContainer();
-        }
-
-        private String path() {
-            return containerPath(number, container);
-        }
-
-        private void startContainer() {
-            container = ++ids;
-            usedPeriods = 0;
-            node.add(uid(number), id(container));
-            node.writeEvents(podPath(number));
-            node.writeEvents(path());
-            node.write(path(), "cpu.stat", PlainNode.cpuStat(0, 0, 0, 0));
-            use(80);
-            resize(cpuMillis, mebibytes);
-            show("phase: Running", "running: {startedAt: '" + startedAt + "'}");
-        }
-
-        public void use(long usedMebibytes) {
-            for (String cgroup : List.of(podPath(number), path())) {
-                node.write(cgroup, "memory.current", (usedMebibytes << 20) + "\n");
-                node.write(cgroup, "memory.stat", "anon " + (usedMebibytes << 20) + "\ninactive_file 0\n");
-            }
-        }
-
-        public void resize(int newCpuMillis, int newMebibytes) {
-            generation += newCpuMillis == cpuMillis && newMebibytes == mebibytes ? 0 : 1;
-            cpuMillis = newCpuMillis;
-            mebibytes = newMebibytes;
-            for (String cgroup : List.of(podPath(number), path())) {
-                node.write(cgroup, "cpu.max", 100 * cpuMillis + " 100000\n");
-                node.write(cgroup, "memory.max", ((long) mebibytes << 20) + "\n");
-            }
-            pods.put(read(""));
-        }
-
-        public void addLivenessProbe() {
-            probe = "livenessProbe: {}, ";
-            pods.put(read(""));
-        }
-
-        public void accept(String problems) {
-            accepted = problems;
-            pods.put(read(""));
-        }
-
-        /** One thread uses up the quota of the next periods. */
-        public void throttle(int periods) {
-            busyPeriods = periods;
-        }
-
-        private void work() {
-            if (busyPeriods > 0) {
-                usedPeriods += Math.min(10, busyPeriods);
-                busyPeriods -= Math.min(10, busyPeriods);
-                long quota = 100L * cpuMillis;
-                node.write(
-                        path(),
-                        "cpu.stat",
-                        PlainNode.cpuStat(
-                                quota * usedPeriods, usedPeriods, usedPeriods, (100_000 - quota) * usedPeriods));
-            }
-        }
-
-        /** Counts an OOM kill at the container's limit, which the container survives unless the test ends it. */
-        public TestPod killProcess() {
-            node.count(path(), PlainNode.Event.OOM, 1);
-            node.count(path(), PlainNode.Event.OOM_KILL, 1);
-            return this;
-        }
-
-        public void oomKill() {
-            killProcess().restart(137, "OOMKilled");
-        }
-
-        /** Ends the container and starts the next instance. */
-        public void restart(int code, String reason) {
-            node.remove(path());
-            lastState = terminated(code, reason);
-            restarts++;
-            startedAt = node.clock.instant();
-            startContainer();
-        }
-
-        /** Ends the container and the pod. */
-        public void fail(int code, String reason) {
-            end("phase: Failed", code, reason);
-        }
-
-        public void evict() {
-            end("phase: Failed, reason: Evicted, message: 'The node was low on resource: memory.'", 137, "Error");
-        }
-
-        private void end(String phase, int code, String reason) {
-            running.remove(this);
-            node.remove(podPath(number));
-            show(phase, terminated(code, reason));
-        }
-
-        public void delete() {
-            if (running.remove(this)) {
-                node.remove(podPath(number));
-            }
-            pods.remove(read("deletionTimestamp: '" + node.clock.instant() + "',"));
-        }
-
-        private String terminated(int code, String reason) {
-            return "terminated: {exitCode: %d, reason: %s, startedAt: '%s', finishedAt: '%s', containerID: 'c://%s'}"
-                    .formatted(code, reason, startedAt, node.clock.instant(), id(container));
-        }
-
-        private void show(String phase, String state) {
-            status =
-                    "%s, containerStatuses: [{name: main, RESOURCES, ready: true, restartCount: %d, containerID: 'c://%s', state: {%s}, lastState: {%s}}]"
-                            .formatted(phase, restarts, id(container), state, lastState);
-            pods.put(read(""));
-        }
-
-        private Pod read(String metadata) {
-            String resources = "resources: {requests: {memory: 64Mi}, limits: {cpu: %dm, memory: %dMi}}"
-                    .formatted(cpuMillis, mebibytes);
-            return ApiPods.read("""
-                    {metadata: {namespace: %s, name: %s, uid: %s, %s annotations: {kubepods-exporter/accept: '%s'},
-                       ownerReferences: [{apiVersion: %s/v1, kind: %s, name: %s, controller: true}]},
-                     spec: {restartPolicy: %s, containers: [{name: main, %s}]},
-                     status: {%s}}""".formatted(
-                            namespace,
-                            name,
-                            uid(number),
-                            metadata + " generation: " + generation + ",",
-                            accepted,
-                            kind.equals("Job") ? "batch" : "apps",
-                            kind,
-                            name.replaceFirst("-\\w+$", ""),
-                            kind.equals("Job") ? "Never" : "Always",
-                            probe + resources,
-                            status.replace("RESOURCES", resources)));
-        }
     }
 }

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
-import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -73,7 +72,7 @@ class EarlierOomKillsTest extends EndsNode {
             assertEquals("java", Objects.requireNonNull(kill().victim()).command());
             assertEquals("container_limit", kill().cause().label());
         }
-        assertEquals(List.of(), sampler.oomHistory(OomHistory::drainLastIncidents));
+        assertEquals(List.of(), sampler.ooms());
     }
 
     @ParameterizedTest

@@ -160,7 +160,7 @@ class OomAlertsTest extends EndsNode {
         String lines = log().all().stream().map(IncidentReporter::line).collect(Collectors.joining("\n"));
         assertTrue(
                 lines.matches(
-                        "(?s).*Container shop/p2/main: [^\n]*(Suspicion: It was OOM-killed|OOM-killed, according).*"),
+                        "(?s).*Container shop/p2/main: [^\n]*(Suspicion: It was OOM-killed|OOM-killed at an unknown limit).*"),
                 lines);
         assertFalse(lines.contains("deleted"), lines);
     }
@@ -217,8 +217,10 @@ class OomAlertsTest extends EndsNode {
     void aStatusThatComesAfterTheAlertDoesNotRepeatIt() throws IOException {
         killBoth(40);
 
-        assertTrue(alerts.remove("oom shop/p2/ oom_killed container_limit"), alerts::toString);
-        assertEquals(1, alerts.size(), alerts::toString);
+        assertEquals(Set.of("oom shop/p2/ oom_killed container_limit"), alerts);
+        assertEquals(
+                Set.of("main", "cache"),
+                log().kills().stream().map(kill -> kill.containerName()).collect(Collectors.toSet()));
     }
 
     @ParameterizedTest

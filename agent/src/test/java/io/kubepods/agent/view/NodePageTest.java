@@ -96,7 +96,7 @@ class NodePageTest {
 
     private static NodeReport node(long untilEviction, List<ContainerReport> rows) {
         NodeReport.Memory memory = new NodeReport.Memory(1L << 30, 1L << 29, 100L << 20, untilEviction, 5L, 6L);
-        return new NodeReport(NOW, "6.12", memory, ContainerOrder.TROUBLE.sort(rows));
+        return new NodeReport(NOW, "6.12", memory, ContainerOrder.TROUBLE.sort(rows), List.of());
     }
 
     private static NodeReport node(List<ContainerReport> rows) {

@@ -11,27 +11,19 @@ import io.kubepods.linux.kernel.KernelLog;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.model.FairShare;
 import io.kubepods.model.Gaps;
-import io.kubepods.model.kubelet.Pod;
-import io.kubepods.model.kubelet.PodSource;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The last OOM incidents with their details. The kernel log's reports wait here until memory.events has counted the same kills.
- */
+/** Joins the kills of memory.events with the kernel log. The log's reports wait here until the ledger has counted the same kills. */
 public final class OomHistory {
-    private static final int MAX_INCIDENTS = 100;
-    private static final FairShare<OomIncident> FAIR =
-            FairShare.byNamespace(OomIncident::namespace).thenBy(OomIncident::podUid);
+    private static final int MAX_TALOS_KILLS = 100;
 
     /**
      * A report that memory.events does not confirm within 15 ticks is dropped. It is from another node: all nodes of a kind cluster
@@ -39,22 +31,17 @@ public final class OomHistory {
      */
     private static final int TICKS_FOR_REPORT = 15;
 
-    /** The API names a container shortly after its start. An incident without a name is reported after 10 s at most. */
-    private static final long NAME_WAIT_NANOS = 10_000_000_000L;
-
     /** The first tick must reach the end of the log, where the kills of the downtime are. This is enough for the largest logs in use. */
     private static final int READS_IN_FIRST_TICK = 100;
 
     private final LogClock clock;
     private final LongSupplier wallMillis;
-    private final Consumer<OomIncident> listener;
+    private final OomRecords records;
     private final EarlierKills earlierKills;
     private long downtimeNanos;
     private final Deque<Report> reports = new ArrayDeque<>();
-    private final List<OomIncident> incidents = new ArrayList<>();
-    private final Gaps gaps = new Gaps();
+
     private final List<PodKill> talosKills = new ArrayList<>();
-    private final List<NewIncident> newIncidents = new ArrayList<>();
 
     private @Nullable OomLogReader log;
     private long logPosition = OomLogReader.FROM_THE_BEGINNING;
@@ -63,11 +50,8 @@ public final class OomHistory {
 
     private @Nullable Report lastReport;
 
-    /** {@link PodSource#generation} when the names were last looked up; {@link Value#ABSENT} if there is a new incident. */
-    private long namesGeneration;
-
     private long tick;
-    private long now;
+
     /** The wall-clock time at which the kills that are recorded now were read. */
     private long readMillis;
 
@@ -86,16 +70,10 @@ public final class OomHistory {
 
     private record PodKill(String podUid, long nanos) {}
 
-    /** @param until when it is reported without a name, in nanoseconds */
-    private record NewIncident(OomIncident incident, long until) {}
-
-    /**
-     * @param nanos {@link System#nanoTime()}
-     * @param listener gets each new incident at once, perhaps without names
-     */
-    public OomHistory(LongSupplier nanos, LongSupplier wallMillis, Consumer<OomIncident> listener) {
+    /** @param nanos {@link System#nanoTime()} */
+    public OomHistory(LongSupplier nanos, LongSupplier wallMillis, OomRecords records) {
         this.wallMillis = wallMillis;
-        this.listener = listener;
+        this.records = records;
         clock = new LogClock(nanos);
         earlierKills = new EarlierKills(logged -> clock.toInstant(logged, wallMillis.getAsLong()));
     }
@@ -119,7 +97,7 @@ public final class OomHistory {
         boolean isNew = isLogNew && kill.sequence() > logPosition;
         long nanos = isNew ? clock.align(kill.timestampUsec()) : clock.convert(kill.timestampUsec());
         talosKills.add(0, new PodKill(kill.podUid(), nanos));
-        FairShare.byNamespace(PodKill::podUid).trim(talosKills, MAX_INCIDENTS);
+        FairShare.byNamespace(PodKill::podUid).trim(talosKills, MAX_TALOS_KILLS);
     }
 
     /** True if the kernel log says that the OOM handler of Talos has killed this pod between the two times. */
@@ -195,7 +173,7 @@ public final class OomHistory {
 
     /** True if the previous agent has recorded this OOM while an earlier report was waiting. */
     private boolean isRecorded(OomKill kill) {
-        return incidents.stream()
+        return incidents().stream()
                 .anyMatch(each -> each.victim() != null && each.victim().report() == kill.report());
     }
 
@@ -239,60 +217,17 @@ public final class OomHistory {
         return null;
     }
 
-    /** Says whose incidents were dropped because there were too many. */
-    public Gaps gaps() {
-        return gaps;
+    Gaps gaps() {
+        return records.gaps();
     }
 
-    /** Returns at most 100 incidents, the newest first. */
-    public List<OomIncident> incidents() {
-        return new ArrayList<>(incidents);
+    /** The newest first. Older agents read their incidents from this list in the state file. */
+    List<OomIncident> incidents() {
+        return records.incidents();
     }
 
-    /** Returns the incidents that were not returned before, the oldest first. Waits up to 10 s for the name of a container. */
-    public List<OomIncident> drainNewIncidents() {
-        return newIncidents.isEmpty() ? List.of() : drain(each -> each.incident.hasName() || now - each.until >= 0);
-    }
-
-    /** Returns the remaining incidents without waiting for names. Call when the agent stops. */
-    public List<OomIncident> drainLastIncidents() {
-        return drain(each -> true);
-    }
-
-    private List<OomIncident> drain(Predicate<NewIncident> isDue) {
-        List<OomIncident> drained =
-                newIncidents.stream().filter(isDue).map(NewIncident::incident).toList();
-        newIncidents.removeIf(isDue);
-        return drained;
-    }
-
-    /** Adds names that the API did not know yet when the OOM happened. Returns true if there were any. */
-    boolean updateNames(PodSource source) {
-        long latest = source.generation();
-        if (latest == namesGeneration) {
-            return false;
-        }
-        namesGeneration = latest;
-        boolean hasChanged = false;
-        for (int i = 0; i < incidents.size(); i++) {
-            OomIncident before = incidents.get(i);
-            if (!before.hasName()) {
-                incidents.set(i, named(before, source));
-                hasChanged |= !incidents.get(i).equals(before);
-            }
-        }
-        newIncidents.replaceAll(each -> new NewIncident(named(each.incident, source), each.until));
-        return hasChanged;
-    }
-
-    private static OomIncident named(OomIncident incident, PodSource source) {
-        Pod pod = incident.hasName() ? null : source.find(incident.podUid());
-        return pod == null ? incident : incident.named(pod);
-    }
-
-    void endTick(long nanos) {
+    void endTick() {
         tick++;
-        now = nanos;
         readMillis = wallMillis.getAsLong();
         while (!reports.isEmpty() && tick - reports.getFirst().tick > TICKS_FOR_REPORT) {
             reports.removeFirst();
@@ -318,32 +253,14 @@ public final class OomHistory {
                 limit.unattributedBytes(),
                 report == null ? null : report.victim(),
                 null);
-        keep(incident);
-        newIncidents.add(new NewIncident(incident, now + NAME_WAIT_NANOS));
-        listener.accept(incident);
+        records.add(incident);
         return incident;
-    }
-
-    private void keep(OomIncident incident) {
-        int at = 0; // the kills of a downtime are recorded in the order of their cgroups
-        while (at < incidents.size() && isLaterInLog(incidents.get(at).victim(), incident.victim())) {
-            at++;
-        }
-        incidents.add(at, incident);
-        FAIR.trim(incidents, MAX_INCIDENTS).forEach(old -> gaps.add(old.namespace(), old.pod(), old.time()));
-        namesGeneration = Value.ABSENT;
-    }
-
-    private static boolean isLaterInLog(@Nullable OomKill kill, @Nullable OomKill other) {
-        return kill != null && other != null && kill.sequence() > other.sequence();
     }
 
     /** Restores the incidents, which are not new again, and the position in the kernel log. Call before {@link #watch}. */
     void restore(OomState state, long nanos) {
-        gaps.restore(state.gaps());
-        for (int i = state.incidents().size() - 1; i >= 0; i--) {
-            keep(state.incidents().get(i));
-        }
+        gaps().restore(state.gaps());
+        records.restore(state.incidents(), nanos);
         logPosition = state.logPosition();
         if (state.clock() != null) {
             clock.restore(state.clock());

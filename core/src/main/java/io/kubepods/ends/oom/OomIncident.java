@@ -57,12 +57,30 @@ public record OomIncident(
                 time,
                 named.namespace(),
                 named.name(),
-                podUid,
+                named.uid(),
                 name == null ? container : name,
                 containerId,
                 cause,
                 kills,
                 limitBytes,
+                limitSource,
+                unattributedBytes,
+                victim,
+                laterCause);
+    }
+
+    /** For a container whose limit no agent has read. */
+    public OomIncident withLimit(long bytes) {
+        return new OomIncident(
+                time,
+                namespace,
+                pod,
+                podUid,
+                container,
+                containerId,
+                cause,
+                kills,
+                bytes,
                 limitSource,
                 unattributedBytes,
                 victim,

@@ -249,8 +249,7 @@ public final class OomLedger {
         startNewCounters();
         recordKills();
         forgetRemoved();
-        history.endTick(now);
-        changes.isUnsaved |= history.updateNames(source);
+        history.endTick();
         int pods = totals.podCount();
         boolean changed = totals.endTick(source, now);
         changes.seriesChanged |= changed || totals.podCount() != pods;

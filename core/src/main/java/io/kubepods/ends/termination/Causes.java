@@ -44,7 +44,7 @@ public final class Causes {
      * @param late the most by which the kill's time may be too late
      */
     static boolean canHaveEnded(OomIncident oom, String name, ContainerExit exit, Instant time, Duration late) {
-        return OomKills.mayBeOom(exit)
+        return KillMatcher.mayBeOom(exit)
                 && (oom.container().isEmpty()
                         || !oom.hasName()
                         || oom.container().equals(name))

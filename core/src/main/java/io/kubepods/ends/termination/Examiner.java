@@ -27,12 +27,7 @@ final class Examiner {
     private final Killers killers;
     private final TerminationLog log;
     private final WallClock clock;
-    private final Records records;
-
-    interface Records {
-        /** @param isNews false if it replaces a record */
-        void add(Termination.Builder end, boolean isNews);
-    }
+    private final Recorder recorder;
 
     /** @param pod the version that shows the exit */
     record Exit(ScannedPod known, Pod pod, String id, Pod.Container container, ContainerExit status) {
@@ -42,39 +37,12 @@ final class Examiner {
         }
     }
 
-    Examiner(Observations observations, Killers killers, TerminationLog log, WallClock clock, Records records) {
+    Examiner(Observations observations, Killers killers, TerminationLog log, WallClock clock, Recorder recorder) {
         this.observations = observations;
         this.killers = killers;
         this.log = log;
         this.clock = clock;
-        this.records = records;
-    }
-
-    void record(OomIncident oom) {
-        String uid = oom.podUid();
-        if (log.ofPod(uid).anyMatch(each -> each.isCausedBy(oom))) {
-            return;
-        }
-        List<EndedContainer> killed = oom.container().isEmpty()
-                ? List.of()
-                : List.of(observations
-                        .ended(uid, oom.containerId(), oom.container(), null, oom.time(), false)
-                        .build());
-        records.add(
-                Termination.builder(oom.time(), TerminationCause.OOM)
-                        .pod(oom.namespace(), oom.pod(), uid)
-                        .containers(killed)
-                        .oom(oom)
-                        .shortage(shortage(oom))
-                        .history(observations.timelines(uid, killed, oom.time())),
-                true);
-    }
-
-    /** Includes the values that were read because of the incident. */
-    private @Nullable Shortage shortage(OomIncident oom) {
-        return oom.cause().isOfNode()
-                ? observations.shortage(oom.podUid(), oom.time().plusSeconds(2), null)
-                : null;
+        this.recorder = recorder;
     }
 
     /** Returns false to be called again in the next tick. */
@@ -85,18 +53,18 @@ final class Examiner {
                 .or(() -> exit.known.endOf(exit.id))
                 .orElse(TerminationLog.UNKNOWN_TIME);
         boolean hasWaited = clock.nowNanos() - notice.firstNanos >= SETTLE_NANOS
-                && (!OomKills.mayBeOom(status) || tick - notice.firstTick >= TICKS_FOR_OOM);
+                && (!KillMatcher.mayBeOom(status) || tick - notice.firstTick >= TICKS_FOR_OOM);
         boolean isSettled = hasWaited
                 || clock.isOlder(time, SETTLED)
                 || (notice.isLastChance && exit.pod.lifecycle().isDeleted());
         if (!isSettled && status.code() == 0) {
             return false;
         }
-        OomKills kills = new OomKills(ooms, exit.pod, exit.id, exit.container.name(), status, time);
+        KillMatcher kills = new KillMatcher(log, ooms, exit.pod, exit.id, exit.container.name(), status, time);
         boolean wasWatched = clock.wasRunning(time);
-        Optional<OomIncident> incident = kills.lastIncident(id -> isKnown(exit, id), wasWatched);
-        OomIncident oom = incident.orElseGet(
-                () -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
+        Optional<Termination> own = kills.inOwnPod(id -> isKnown(exit, id), wasWatched);
+        OomIncident oom = own.map(Termination::oom)
+                .orElseGet(() -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
         boolean isOom =
                 Causes.isOom(status, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
         if (!isSettled && !(isOom && oom != null)) {
@@ -105,18 +73,30 @@ final class Examiner {
         if (notice.isForgotten(time)) {
             return true;
         }
+        // A pod that still has a cgroup has its own counter.
+        List<Termination> unknown =
+                oom != null || observations.hasCgroup(exit.pod.uid()) ? List.of() : kills.inUnknownPods(wasWatched);
+        Optional<Termination> unclaimed = unknown.stream()
+                .filter(each -> each.kill() != KillState.HAS_SUSPECT)
+                .findFirst();
         if (isOom) {
-            recordKill(exit, time, oom, incident.isEmpty() && oom != null);
+            Termination counted = own.or(() -> unclaimed).orElse(null);
+            recordKill(exit, time, counted == null ? oom : counted.oom(), counted);
         } else {
-            recordExit(exit, time, oom, wasWatched ? 0 : unassignedKills(kills), ooms);
+            recordExit(exit, time, oom, wasWatched ? 0 : kills.countedBeforeFirstStart() + unknown.size(), ooms);
+            unclaimed.ifPresent(kill -> linkSuspect(exit, kill));
         }
         return true;
     }
 
-    /** The OOM kills of the time without an agent, of which one may be this end. A pod that still has a cgroup has its own counter. */
-    private long unassignedKills(OomKills kills) {
-        long ofSlices = observations.hasCgroup(kills.pod().uid()) ? 0 : kills.countedInUnknownPods();
-        return kills.countedBeforeFirstStart() + ofSlices;
+    /** The alert about a suspected kill names the pod, so one kill in an unknown pod needs no alert of its own. */
+    private void linkSuspect(Exit exit, Termination kill) {
+        boolean isSuspect = log.ofPod(exit.pod.uid())
+                .anyMatch(end -> end.isSuspectedOom()
+                        && end.containers().get(0).containerId().equals(exit.id));
+        if (isSuspect) {
+            recorder.record(kill.toBuilder().kill(KillState.HAS_SUSPECT));
+        }
     }
 
     private boolean isKnown(Exit exit, String id) {
@@ -125,31 +105,25 @@ final class Examiner {
                 || log.hasEnded(exit.pod.uid(), id);
     }
 
-    /** An OOM incident already has a record, which now gets the exit code. */
-    private void recordKill(Exit exit, Instant finishedAt, @Nullable OomIncident oom, boolean predatesAgent) {
+    /** @param counted the record of this kill, which now gets the exit; null if the ledger has not counted it */
+    private void recordKill(Exit exit, Instant finishedAt, @Nullable OomIncident oom, @Nullable Termination counted) {
         Pod pod = exit.pod;
-        Optional<OomIncident> kill = Optional.ofNullable(oom);
-        Optional<Termination> earlier = kill.flatMap(incident -> log.ofPod(pod.uid())
-                .filter(each ->
-                        each.isCausedBy(incident) && TerminationCount.keys(each).isEmpty())
-                .findFirst());
         // Without the kernel log, a kill during a restart of the agent has the time at which it was read.
-        Instant time = kill.map(OomIncident::time)
-                .filter(finishedAt.plus(StoppedPod.INEXACT)::isAfter)
-                .orElse(finishedAt);
+        Instant time =
+                oom != null && oom.time().isBefore(finishedAt.plus(StoppedPod.INEXACT)) ? oom.time() : finishedAt;
+        boolean predatesAgent = oom != null && counted == null;
         List<EndedContainer> ended = List.of(
                 ended(exit, time).earlierOomKills(predatesAgent ? 1L : null).build());
-        Termination.Builder end = of(pod, time, TerminationCause.OOM)
+        Termination end = counted != null && !counted.hasExit()
+                ? counted.toBuilder().kill(KillState.SETTLED).build()
+                : of(pod, time, TerminationCause.OOM).build();
+        recorder.record(end.toBuilder()
+                .time(time)
+                .pod(pod.namespace(), pod.name(), pod.uid())
                 .containers(ended)
-                .oom(oom)
-                .shortage(earlier.map(Termination::shortage)
-                        .or(() -> kill.map(this::shortage))
-                        .orElse(null))
-                .history(earlier.map(Termination::history)
-                        .filter(kept -> !kept.isEmpty())
-                        .orElseGet(() -> observations.timelines(pod.uid(), ended, time)));
-        earlier.ifPresent(log::remove);
-        records.add(end, earlier.isEmpty());
+                .oom(oom == null ? null : KillRecords.completed(oom, pod, exit.container.name()))
+                .shortage(end.shortage() == null && oom != null ? observations.shortage(oom) : end.shortage())
+                .history(end.history().isEmpty() ? observations.timelines(pod.uid(), ended, time) : end.history()));
     }
 
     /** @param survived the last OOM kill in this instance */
@@ -225,13 +199,11 @@ final class Examiner {
         Killer killer = container.killer();
         Shortage shortage =
                 killer != null && killer.isOomHandler() ? observations.shortage(pod.uid(), time, null) : null;
-        records.add(
-                of(pod, time, cause)
-                        .containers(ended)
-                        .oom(survived)
-                        .shortage(shortage)
-                        .history(observations.timelines(pod.uid(), ended, time)),
-                true);
+        recorder.record(of(pod, time, cause)
+                .containers(ended)
+                .oom(survived)
+                .shortage(shortage)
+                .history(observations.timelines(pod.uid(), ended, time)));
     }
 
     private static Termination.Builder of(Pod pod, Instant time, TerminationCause cause) {
@@ -265,13 +237,11 @@ final class Examiner {
         Shortage shortage = "memory".equals(disruption.resource())
                 ? observations.shortage(uid, time, disruption.threshold())
                 : null;
-        records.add(
-                of(pod, time, Causes.of(disruption))
-                        .containers(ended)
-                        .disruption(disruption)
-                        .shortage(shortage)
-                        .history(observations.timelines(uid, ended, time)),
-                true);
+        recorder.record(of(pod, time, Causes.of(disruption))
+                .containers(ended)
+                .disruption(disruption)
+                .shortage(shortage)
+                .history(observations.timelines(uid, ended, time)));
         return true;
     }
 

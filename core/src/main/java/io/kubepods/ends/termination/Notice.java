@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An end that the API shows, or an OOM incident. It is examined in each tick until its cause is settled. */
+/** An end that the API shows. It is examined in each tick until its cause is settled. */
 final class Notice {
     final long firstTick;
     final long firstNanos;

@@ -317,6 +317,12 @@ final class Observations {
         return amount > 0 && amount != Value.MAX ? amount : null;
     }
 
+    /** Includes the values that were read because of the kill. Null unless the node was short of memory. */
+    @Nullable
+    Shortage shortage(OomIncident oom) {
+        return oom.cause().isOfNode() ? shortage(oom.podUid(), oom.time().plusSeconds(2), null) : null;
+    }
+
     /**
      * @param threshold the kubelet's, for an eviction
      * @return null if the agent has no values of that time

@@ -3,13 +3,18 @@ package io.kubepods.ends.termination;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.Lifecycle.RestartPolicy;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodResources;
+import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resize;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides whether the cause of an end is gone. */
@@ -39,10 +44,25 @@ public final class Recovery {
                 && (hasSucceeded(end, pod) || hasStartedSince(end, pod, now) || runsWithHigherLimit(end, pod));
     }
 
-    /** True if another pod has taken over, and does not have the cause. */
-    static boolean isReplacedBy(Termination end, Pod other) {
-        boolean isLater = !other.uid().equals(end.podUid()) && other.namespace().equals(end.namespace());
-        return isLater && (isRetriedBy(end, other) || (other.name().equals(end.pod()) && hasHigherLimit(end, other)));
+    /** Notes in a record what a new version of its pod, or of a pod that replaces it, says about it. These facts must outlive both pods. */
+    static Termination review(Termination end, Pod pod, Instant now) {
+        if (!pod.namespace().equals(end.namespace())) {
+            return end;
+        }
+        boolean isOwn = pod.uid().equals(end.podUid());
+        boolean isDeleted = pod.lifecycle().isDeleted();
+        boolean isSuccessor = !isOwn && !isDeleted && pod.name().equals(end.pod());
+        boolean isRaised = end.isLimitRaised() != null
+                || (isOwn && runsWithHigherLimit(end, pod))
+                || (isSuccessor && hasHigherLimit(end, pod));
+        boolean isOver = end.isOver() != null
+                || isRaised
+                || (isOwn ? isDeleted && isOver(end, pod, now) : isRetriedBy(end, pod));
+        return isOwn || isOver
+                ? end.toBuilder()
+                        .reviewed(isOwn ? pod.accepted() : end.acceptedIds(), isOver, isRaised)
+                        .build()
+                : end;
     }
 
     /** True if the other pod is a later attempt of the same Job and index, and has succeeded. */
@@ -116,20 +136,45 @@ public final class Recovery {
                 .flatMap(each -> Stream.ofNullable(each.startedAt()));
     }
 
-    /** Without a resize, a higher limit in the spec means that the kernel's differs from it. */
+    /** Without a resize, a higher limit in the spec means that the kernel's differs from it. A container that is still down has not recovered. */
     private static boolean runsWithHigherLimit(Termination end, Pod pod) {
+        String name = end.containerName();
         return pod.info().spec().resize() == Resize.DONE
                 && hasHigherLimit(end, pod)
-                && end.containers().stream()
-                        .anyMatch(each ->
-                                runsSince(pod, each.container()).findAny().isPresent());
+                && pod.containers().values().stream()
+                        .filter(each ->
+                                each.current() && (name.isEmpty() || each.name().equals(name)))
+                        .anyMatch(each -> each.startedAt() != null
+                                && (each.exit() == null || each.startedAt().isAfter(end.time())));
     }
 
     private static boolean hasHigherLimit(Termination end, Pod pod) {
+        return compareLimit(end, pod.info().spec()) > 0;
+    }
+
+    /** Positive if the spec has raised or removed the limit that an OOM kill has hit, and negative if it has lowered it. 0 also if that is unknown. */
+    public static int compareLimit(Termination end, PodSpec spec) {
         OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
-        if (oom == null || oom.cause() != OomCause.CONTAINER_LIMIT || !Value.isNumber(oom.limitBytes())) {
-            return false;
+        if (oom == null || !spec.isKnown() || !Value.isNumber(oom.limitBytes())) {
+            return 0;
         }
-        return pod.info().spec().container(oom.container()).limits().memoryBytes() >= oom.limitBytes() + LARGEST_PAGE;
+        if (oom.cause() == OomCause.POD_LIMIT) {
+            return compare(PodResources.of(spec).limits().memoryBytes(), oom);
+        }
+        if (oom.cause() != OomCause.CONTAINER_LIMIT) {
+            return 0;
+        }
+        // The kubelet gives a container without a limit that of spec.resources.
+        long inherited = Resource.MEMORY.limit(spec.podLevel());
+        Set<Integer> changes = spec.allContainers()
+                .filter(each -> end.containerName().isEmpty() || each.name().equals(end.containerName()))
+                .map(each -> each.limits().memoryBytes())
+                .map(limit -> compare(limit > 0 ? limit : inherited, oom))
+                .collect(Collectors.toSet());
+        return changes.isEmpty() || changes.contains(0) ? 0 : Collections.max(changes);
+    }
+
+    private static int compare(long limit, OomIncident oom) {
+        return limit <= 0 ? 1 : Long.signum((limit - oom.limitBytes()) / LARGEST_PAGE);
     }
 }

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param laterCause the cause that a later version has saved, if this one does not know it
  * @param accepted the pod's {@link Pod#accepted} problems; null without any
  * @param isOver true if its cause is gone, and otherwise null. Like {@code accepted}, this must outlive the pod
+ * @param isLimitRaised true if the memory limit that was hit has been raised or removed, and otherwise null
+ * @param id unique on its node, and kept by every update; null outside a {@link TerminationLog}
+ * @param kill null unless this is the record of a kill that the OOM ledger has counted
  */
 public record Termination(
         Instant time,
@@ -40,9 +43,12 @@ public record Termination(
         @Nullable List<String> memoryVolumes,
         @Nullable String laterCause,
         @Nullable List<String> accepted,
-        @Nullable Boolean isOver) {
+        @Nullable Boolean isOver,
+        @Nullable Boolean isLimitRaised,
+        @Nullable Long id,
+        @Nullable KillState kill) {
 
-    /** For an OOM kill that has no record here. */
+    /** Has only what the kernel says about the kill. */
     public static Termination of(OomIncident oom) {
         return builder(oom.time(), TerminationCause.OOM)
                 .pod(oom.namespace(), oom.pod(), oom.podUid())
@@ -50,23 +56,41 @@ public record Termination(
                 .build();
     }
 
-    Termination reviewed(List<String> ids, boolean over) {
-        return new Termination(
-                time,
-                namespace,
-                pod,
-                podUid,
-                cause,
-                containers,
-                oom,
-                disruption,
-                shortage,
-                history,
-                before,
-                memoryVolumes,
-                laterCause,
-                ids.isEmpty() ? null : ids,
-                over ? true : null);
+    /** True if the OOM ledger has counted this kill. Each such kill has exactly one record. */
+    public boolean isCountedKill() {
+        return kill != null && oom != null;
+    }
+
+    /** False while its log line, its Event and its alert must wait for names. */
+    public boolean isSettled() {
+        return kill != KillState.WAITING_FOR_NAMES;
+    }
+
+    /** True for an OOM kill that no pod's alert can report. */
+    public boolean hasNoPod() {
+        return kill == KillState.SETTLED && namespace.isEmpty();
+    }
+
+    /** The container's name, or the start of its id; "" for a termination of the whole pod, or if the container is unknown. */
+    public String container() {
+        if (disruption == null && !containers.isEmpty()) {
+            return containers.get(0).container();
+        }
+        return oom == null ? "" : oom.container();
+    }
+
+    /** Like {@link #container}, but "" instead of an id. */
+    public String containerName() {
+        return oom != null && !oom.hasName() && !hasExit() ? "" : container();
+    }
+
+    /** False for an OOM kill until a status shows that it has ended a container. */
+    boolean hasExit() {
+        return containers.stream().anyMatch(EndedContainer::ended);
+    }
+
+    Termination withoutTimelines() {
+        return toBuilder().history(List.of()).measured(List.of(), memoryVolumes).build();
     }
 
     public List<String> acceptedIds() {
@@ -117,12 +141,19 @@ public record Termination(
         return cause == TerminationCause.KILLED && containers.stream().anyMatch(each -> each.earlierOomKills() != null);
     }
 
-    public boolean isCausedBy(OomIncident incident) {
-        return cause == TerminationCause.OOM
-                && oom != null
-                && oom.time().equals(incident.time())
-                && podUid.equals(incident.podUid())
-                && oom.containerId().equals(incident.containerId());
+    Builder toBuilder() {
+        return builder(time, cause)
+                .pod(namespace, pod, podUid)
+                .containers(containers)
+                .oom(oom)
+                .disruption(disruption)
+                .shortage(shortage)
+                .history(history)
+                .measured(before, memoryVolumes)
+                .laterCause(laterCause)
+                .reviewed(acceptedIds(), isOver != null, isLimitRaised != null)
+                .id(id)
+                .kill(kill);
     }
 
     public static Builder builder(Instant time, TerminationCause cause) {
@@ -130,7 +161,7 @@ public record Termination(
     }
 
     public static final class Builder {
-        private final Instant time;
+        private Instant time;
         private String namespace = "";
         private String pod = "";
         private String podUid = "";
@@ -143,6 +174,11 @@ public record Termination(
         private @Nullable List<Measurements> before;
         private @Nullable List<String> memoryVolumes;
         private @Nullable String laterCause;
+        private List<String> accepted = List.of();
+        private boolean isOver;
+        private boolean isLimitRaised;
+        private @Nullable Long id;
+        private @Nullable KillState kill;
 
         private Builder(Instant time, TerminationCause cause) {
             this.time = time;
@@ -192,6 +228,28 @@ public record Termination(
             return this;
         }
 
+        Builder time(Instant value) {
+            time = value;
+            return this;
+        }
+
+        Builder reviewed(List<String> accepted, boolean isOver, boolean isLimitRaised) {
+            this.accepted = accepted;
+            this.isOver = isOver;
+            this.isLimitRaised = isLimitRaised;
+            return this;
+        }
+
+        Builder id(@Nullable Long value) {
+            id = value;
+            return this;
+        }
+
+        Builder kill(@Nullable KillState value) {
+            kill = value;
+            return this;
+        }
+
         public Termination build() {
             return new Termination(
                     time,
@@ -207,8 +265,11 @@ public record Termination(
                     before,
                     memoryVolumes,
                     laterCause,
-                    null,
-                    null);
+                    accepted.isEmpty() ? null : accepted,
+                    isOver ? true : null,
+                    isLimitRaised ? true : null,
+                    id,
+                    kill);
         }
     }
 }

@@ -1,35 +1,24 @@
 package io.kubepods.ends.termination;
 
 import io.kubepods.ends.oom.OomHistory;
-import io.kubepods.ends.oom.OomIncident;
-import io.kubepods.model.FairShare;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Finds new ends in the pods' status and among the OOM incidents, and records each once. */
+/** Finds new ends in the pods' status, and records each once. */
 final class TerminationDetector {
     private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** An older end gets a record, but no count and no line in the log. */
-    private static final Duration NEWS = Duration.ofHours(1);
 
     /** The status never shows the end of a container that the kubelet removes too early (seen with 1.34). */
     private static final ContainerExit UNREPORTED = new ContainerExit(-1, "Unknown", null);
-
-    private static final FairShare<Termination> FAIR_NEWS =
-            FairShare.byNamespace(Termination::namespace).thenBy(Termination::cause);
 
     private final PodSource pods;
     private final Observations observations;
@@ -38,9 +27,6 @@ final class TerminationDetector {
     private final Examiner examiner;
     private final Predicate<String> hasCgroup;
     private final Predicate<String> exists;
-    private final Map<OomIncident, Notice> newOoms = new LinkedHashMap<>();
-    /** The newest first. */
-    private final List<Termination> news = new ArrayList<>();
 
     private final ScannedPods scanned;
     /** In a crash loop, the API may stop showing an end while it waits here. */
@@ -51,43 +37,27 @@ final class TerminationDetector {
     private long ticks;
     private long now;
     private long expiredAt;
-    private long droppedNews;
 
     TerminationDetector(
-            PodSource pods, Observations observations, Killers killers, TerminationLog log, WallClock clock) {
+            PodSource pods,
+            Observations observations,
+            Killers killers,
+            TerminationLog log,
+            WallClock clock,
+            Recorder recorder) {
         this.pods = pods;
         this.observations = observations;
         this.log = log;
         this.clock = clock;
         scanned = log.scanned;
-        examiner = new Examiner(observations, killers, log, clock, this::record);
+        examiner = new Examiner(observations, killers, log, clock, recorder);
         hasCgroup = observations::hasCgroup;
         exists = hasCgroup.or(uid -> pods.find(uid) != null);
     }
 
-    void add(OomIncident oom) {
-        newOoms.put(oom, new Notice(ticks, now));
-    }
-
-    List<Termination> drainNews() {
-        if (news.isEmpty()) {
-            return List.of();
-        }
-        List<Termination> drained = new ArrayList<>(news);
-        Collections.reverse(drained);
-        news.clear();
-        return drained;
-    }
-
-    long droppedNews() {
-        return droppedNews;
-    }
-
     void tick(OomHistory history, long nanos) {
         now = nanos;
-        if (!newOoms.isEmpty()) {
-            newOoms.entrySet().removeIf(each -> examine(each.getKey(), each.getValue()));
-        }
+
         if (generation != pods.generation()) {
             scanChanges(history);
         }
@@ -115,7 +85,7 @@ final class TerminationDetector {
                 scanned.remove(uid);
             } else {
                 scan(pod, scanned.get(pod, scans, clock.now()), ooms);
-                log.review(pod, clock.now());
+                log.updateAll(end -> Recovery.review(end, pod, clock.now()));
             }
         }
         scanned.endScan();
@@ -135,21 +105,6 @@ final class TerminationDetector {
             }
         }
         waiting.removeIf(notice -> notice.examination == null);
-    }
-
-    /** Returns false to wait for the names. */
-    private boolean examine(OomIncident incident, Notice notice) {
-        if (notice.firstTick == ticks) {
-            observations.addPeak(incident);
-        }
-        String uid = incident.podUid();
-        Pod pod = pods.find(uid);
-        OomIncident oom = pod == null ? incident : incident.named(pod);
-        if (!oom.hasName() && ticks - notice.firstTick < Examiner.TICKS_FOR_OOM) {
-            return false;
-        }
-        examiner.record(oom);
-        return true;
     }
 
     private void scan(Pod pod, ScannedPod known, OomHistory ooms) {
@@ -222,26 +177,5 @@ final class TerminationDetector {
         }
         notice.examination = notice.examination == null ? null : examination;
         notice.scan = scans;
-    }
-
-    /** @param isNews false if it replaces a record */
-    private void record(Termination.Builder record, boolean isNews) {
-        Termination end = record.build();
-        List<String> volumes = observations.memoryVolumes(end);
-        Pod pod = pods.find(end.podUid());
-        boolean isReplaced = (pod == null || pod.info().hasEnded())
-                && pods.all().stream().anyMatch(other -> Recovery.isReplacedBy(end, other));
-        Termination measured = record.measured(observations.measurements(end), volumes.isEmpty() ? null : volumes)
-                .build()
-                .reviewed(pod == null ? List.of() : pod.accepted(), isReplaced);
-        log.add(measured, now);
-        if (clock.isOlder(end.time(), NEWS)) {
-            return;
-        }
-        log.count(end, now);
-        if (isNews) {
-            news.add(0, measured);
-            droppedNews += FAIR_NEWS.trim(news, TerminationLog.MAX_RECORDS).size();
-        }
     }
 }

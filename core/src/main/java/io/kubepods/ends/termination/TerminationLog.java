@@ -1,5 +1,8 @@
 package io.kubepods.ends.termination;
 
+import static io.kubepods.ends.termination.Kept.values;
+
+import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.model.FairShare;
 import io.kubepods.model.Gap;
 import io.kubepods.model.Gaps;
@@ -7,20 +10,25 @@ import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a limited number of terminations until three days after their pods are gone, and their counts until an hour after. */
+/**
+ * Keeps a limited number of terminations until three days after their pods are gone. An OOM kill that would be dropped only loses its timelines, as
+ * long as it is among the last 100 kills.
+ */
 public final class TerminationLog {
     public static final int MAX_RECORDS = 128;
     public static final int MAX_COUNTS = 500;
+    private static final int MAX_KILLS = 100;
 
     /** An end without a time may be weeks old, so it counts as forgotten. */
     static final Instant UNKNOWN_TIME = Instant.EPOCH;
@@ -36,30 +44,34 @@ public final class TerminationLog {
     private static final FairShare<Kept<Termination>> FAIR_RECORDS = FairShare.<Kept<Termination>>byNamespace(
                     each -> each.value.namespace())
             .thenBy(each -> each.value.cause())
-            .thenBy(each -> each.podUid);
+            .thenBy(each -> each.value.podUid());
 
-    private static final FairShare<Kept<TerminationCount>> FAIR_COUNTS = FairShare.<Kept<TerminationCount>>byNamespace(
-                    each -> each.value.key().namespace())
-            .thenBy(each -> each.value.key().cause());
+    private static final Comparator<Termination> ORDER =
+            Comparator.comparing(Termination::time).thenComparing(end -> Objects.requireNonNull(end.id()));
 
     /** Saved with the records. */
     final ScannedPods scanned = new ScannedPods();
 
     private final WallClock clock;
-    /** Both have the newest first. */
+    /** The newest first. */
     private final List<Kept<Termination>> records = new ArrayList<>();
 
-    private final List<Kept<TerminationCount>> counts = new ArrayList<>();
+    /** The ids of the records that have lost their timelines. */
+    private final Set<@Nullable Long> olderKills = new HashSet<>();
+
+    private final TerminationCounts counts;
     private final Gaps gaps = new Gaps();
-    private @Nullable Exported exported;
+    private final Gaps gapsOfKills = new Gaps();
     private Instant inheritedUntil = UNKNOWN_TIME;
-    private long droppedCounts;
+    private long lastId;
+    private long generation;
     private boolean isUnsaved;
 
     /**
      * @param forgottenUntil the time of the newest termination that was dropped, for versions that do not know {@code gaps}
      * @param gaps null in the state of such a version, like the rest
      * @param inheritedUntil the {@code forgottenUntil} that such a version has left
+     * @param olderKills apart from the other records, because older agents would count them against their limit
      */
     public record State(
             List<Termination> records,
@@ -68,11 +80,12 @@ public final class TerminationLog {
             @Nullable List<Gap> gaps,
             @Nullable Instant inheritedUntil,
             @Nullable Clock clock,
-            @Nullable Instances instances) {
-        public static final State EMPTY = new State(List.of(), List.of(), UNKNOWN_TIME, null, null, null, null);
+            @Nullable Instances instances,
+            @Nullable List<Termination> olderKills) {
+        public static final State EMPTY = new State(List.of(), List.of(), UNKNOWN_TIME, null, null, null, null, null);
 
         public State afterReboot() {
-            return new State(records, counts, forgottenUntil, gaps, inheritedUntil, null, null);
+            return new State(records, counts, forgottenUntil, gaps, inheritedUntil, null, null, olderKills);
         }
     }
 
@@ -81,21 +94,9 @@ public final class TerminationLog {
 
     public record Exported(List<TerminationCount> containers, List<TerminationCount> evictions) {}
 
-    private static final class Kept<T> {
-        T value;
-        final String podUid;
-        long podSeenAt;
-        boolean isPodGone;
-
-        Kept(T value, String podUid, long now) {
-            this.value = value;
-            this.podUid = podUid;
-            podSeenAt = now;
-        }
-    }
-
     TerminationLog(WallClock clock) {
         this.clock = clock;
+        counts = new TerminationCounts(clock);
     }
 
     /** The newest first. */
@@ -103,31 +104,47 @@ public final class TerminationLog {
         return values(records).toList();
     }
 
-    /** Says whose records were dropped because the log was full. */
+    /** Leaves out the older kills, which have lost their timelines. */
+    public List<Termination> detailed() {
+        return values(records).filter(this::isDetailed).toList();
+    }
+
+    private boolean isDetailed(Termination end) {
+        return !olderKills.contains(end.id());
+    }
+
+    /** The records of the kills that the OOM ledger has counted, the newest first. */
+    public List<Termination> kills() {
+        return values(records).filter(Termination::isCountedKill).toList();
+    }
+
+    /** What the kernel says about the {@link #kills}. */
+    public List<OomIncident> incidents() {
+        return kills().stream().map(end -> Objects.requireNonNull(end.oom())).toList();
+    }
+
+    /** Says whose kills have no record any more. */
+    public Gaps gapsOfKills() {
+        return gapsOfKills;
+    }
+
+    /** A number that changes whenever a record is added or updated. */
+    public long generation() {
+        return generation;
+    }
+
+    /** Says whose {@link #detailed} records were dropped because the log was full. */
     public Gaps gaps() {
         return gaps;
     }
 
     public long droppedCounts() {
-        return droppedCounts;
+        return counts.dropped();
     }
 
     /** Returns the same lists until a count changes. */
     public Exported counts() {
-        if (exported == null) {
-            exported = new Exported(
-                    values(counts)
-                            .filter(each -> !each.key().container().isEmpty())
-                            .toList(),
-                    values(counts)
-                            .filter(each -> each.key().container().isEmpty())
-                            .toList());
-        }
-        return exported;
-    }
-
-    private static <T> Stream<T> values(List<Kept<T>> all) {
-        return all.stream().map(each -> each.value);
+        return counts.exported();
     }
 
     Stream<Termination> ofPod(String uid) {
@@ -136,7 +153,7 @@ public final class TerminationLog {
 
     boolean hasEnded(String uid, String containerId) {
         for (Kept<Termination> each : records) {
-            if (each.podUid.equals(uid)
+            if (each.value.podUid().equals(uid)
                     && each.value.containers().stream()
                             .anyMatch(container ->
                                     container.ended() && container.containerId().equals(containerId))) {
@@ -154,25 +171,70 @@ public final class TerminationLog {
                 .reduce(inheritedUntil, TerminationLog::later);
     }
 
-    void add(Termination end, long now) {
-        int at = 0;
-        while (at < records.size() && isLater(records.get(at).value.time(), end.time())) {
-            at++;
-        }
-        records.add(at, new Kept<>(end, end.podUid(), now));
+    /** Adds a record and returns it with its id. If it already has an id, it replaces its earlier version. */
+    Termination put(Termination end, long now) {
+        Termination added = insert(end, now);
         // The status shows only the last two instances of a container, so these ends cannot be found again.
-        ofPod(end.podUid())
-                .filter(each -> each.cause() == end.cause() && subjects(each).equals(subjects(end)))
+        records.stream()
+                .filter(each -> isAlike(each.value, added) && isDetailed(each.value))
                 .skip(MAX_OF_CONTAINER)
                 .toList()
-                .forEach(this::remove);
+                .forEach(this::retire);
         trimRecords();
+        return added;
+    }
+
+    /** For a kill that an earlier agent has saved without a termination. */
+    void addOlderKill(Termination end, long now) {
+        olderKills.add(insert(end, now).id());
+    }
+
+    private Termination insert(Termination end, long now) {
+        Termination added = withId(end);
+        records.removeIf(each -> Objects.equals(each.value.id(), added.id()));
+        int at = 0;
+        while (at < records.size() && isLater(records.get(at).value, added)) {
+            at++;
+        }
+        records.add(at, new Kept<>(isDetailed(added) ? added : added.withoutTimelines(), now));
+        changed();
+        return added;
+    }
+
+    /** Ids rise with the clock, so that the next agent does not repeat that of a dropped record. */
+    private Termination withId(Termination end) {
+        if (end.id() != null) {
+            return end;
+        }
+        lastId = Math.max(lastId + 1, clock.now().toEpochMilli());
+        return end.toBuilder().id(lastId).build();
+    }
+
+    /** @param change must keep a record's time and id */
+    void updateAll(UnaryOperator<Termination> change) {
+        for (Kept<Termination> each : records) {
+            Termination next = change.apply(each.value);
+            if (!next.equals(each.value)) {
+                each.value = next;
+                changed();
+            }
+        }
+    }
+
+    private void changed() {
+        generation++;
         isUnsaved = true;
     }
 
+    private static boolean isAlike(Termination one, Termination other) {
+        return one.podUid().equals(other.podUid())
+                && one.cause() == other.cause()
+                && subjects(one).equals(subjects(other));
+    }
+
     /** A known time in the future is from before the clock was set back, and so older than any new one. */
-    private boolean isLater(Instant known, Instant time) {
-        return known.isAfter(time) && !clock.isInFuture(known);
+    private boolean isLater(Termination known, Termination added) {
+        return ORDER.compare(known, added) > 0 && !(clock.hasTicked() && clock.isInFuture(known.time()));
     }
 
     /** OOM kills that a container has survived must not push out its ends. */
@@ -191,6 +253,9 @@ public final class TerminationLog {
         List<Kept<Termination>> old = new ArrayList<>();
         List<Kept<Termination>> recent = new ArrayList<>();
         for (Kept<Termination> each : records) {
+            if (!isDetailed(each.value)) {
+                continue;
+            }
             if (each.value.isSlowDeletion()) {
                 slow.add(each);
             } else if (each.isPodGone && clock.isOlder(each.value.time(), RECENT)) {
@@ -202,10 +267,31 @@ public final class TerminationLog {
         FAIR_RECORDS.trim(recent, MAX_RECORDS).forEach(this::drop);
         records.removeAll(FAIR_RECORDS.trim(slow, MAX_SLOW_DELETIONS));
         FAIR_RECORDS.trim(old, MAX_RECORDS - recent.size()).forEach(this::drop);
+        trimOlderKills();
+    }
+
+    private void trimOlderKills() {
+        List<Kept<Termination>> kills = new ArrayList<>(records);
+        kills.removeIf(each -> !each.value.isCountedKill());
+        for (Kept<Termination> each : FAIR_RECORDS.trim(kills, MAX_KILLS)) {
+            if (olderKills.remove(each.value.id())) {
+                records.remove(each);
+                gapsOfKills.add(each.value.namespace(), each.value.pod(), each.value.time());
+            }
+        }
+    }
+
+    private void retire(Kept<Termination> record) {
+        if (record.value.isCountedKill()) {
+            record.value = record.value.withoutTimelines();
+            olderKills.add(record.value.id());
+        } else {
+            records.remove(record);
+        }
     }
 
     private void drop(Kept<Termination> record) {
-        records.remove(record);
+        retire(record);
         gaps.add(record.value.namespace(), record.value.pod(), latestTime(record.value));
     }
 
@@ -218,87 +304,24 @@ public final class TerminationLog {
         return Stream.concat(exits, decision).reduce(end.time(), TerminationLog::later);
     }
 
-    /** Notes what a new version of a pod says about its own records, and about those of the pods that it replaces. */
-    void review(Pod pod, Instant now) {
-        for (Kept<Termination> each : records) {
-            Termination end = each.value;
-            boolean isOwn = each.podUid.equals(pod.uid());
-            List<String> accepted = isOwn ? pod.accepted() : end.acceptedIds();
-            boolean becomesOver = end.isOver() == null
-                    && (isOwn
-                            ? pod.lifecycle().isDeleted() && Recovery.isOver(end, pod, now)
-                            : Recovery.isReplacedBy(end, pod));
-            if (becomesOver || !accepted.equals(end.acceptedIds())) {
-                each.value = end.reviewed(accepted, becomesOver || end.isOver() != null);
-                isUnsaved = true;
-            }
-        }
-    }
-
-    void remove(Termination end) {
-        records.removeIf(each -> each.value.equals(end));
-    }
-
     void count(Termination end, long now) {
-        for (TerminationCount.Key key : TerminationCount.keys(end)) {
-            TerminationCount before = values(counts)
-                    .filter(each -> each.key().equals(key))
-                    .findFirst()
-                    .orElse(new TerminationCount(key, "", 0, Instant.EPOCH));
-            counts.removeIf(each -> each.value.equals(before));
-            Instant last = later(clock.inPast(before.last()), clock.inPast(end.time()));
-            TerminationCount raised = new TerminationCount(key, end.podUid(), before.count() + 1, last);
-            counts.add(0, new Kept<>(raised, end.podUid(), now));
-        }
-        trimCounts();
+        counts.add(end, now);
     }
 
-    private void trimCounts() {
-        droppedCounts += FAIR_COUNTS.trim(counts, MAX_COUNTS).size();
-        exported = null;
-    }
-
-    private static Instant later(Instant a, Instant b) {
+    static Instant later(Instant a, Instant b) {
         return a.isAfter(b) ? a : b;
     }
 
-    /** An evicted pod can stay in the API for weeks. It keeps its record, but its series would only cost money. */
     void expire(Predicate<String> exists, Predicate<String> hasCgroup, long now) {
-        isUnsaved |= expire(records, exists, end -> end.isSlowDeletion() ? RECENT : RECORDS_KEPT, now);
-        boolean hasMoved = moveCountsToPast();
-        if (expire(counts, hasCgroup, count -> RECENT, now) || hasMoved) {
-            exported = null;
-            isUnsaved = true;
-        }
-    }
-
-    /** An alert on a time in the future would fire until the clock has caught up. */
-    private boolean moveCountsToPast() {
-        boolean hasMoved = false;
-        for (int i = 0; i < counts.size(); i++) {
-            TerminationCount count = counts.get(i).value;
-            if (clock.isInFuture(count.last())) {
-                counts.get(i).value =
-                        new TerminationCount(count.key(), count.podUid(), count.count(), clock.inPast(count.last()));
-                hasMoved = true;
+        for (int i = records.size() - 1; i >= 0; i--) {
+            Kept<Termination> each = records.get(i);
+            Duration keptFor = each.value.isSlowDeletion() ? RECENT : RECORDS_KEPT;
+            if (isDetailed(each.value) && each.hasExpired(exists.test(each.value.podUid()), keptFor, now)) {
+                retire(each);
+                isUnsaved = true;
             }
         }
-        return hasMoved;
-    }
-
-    private static <T> boolean expire(
-            List<Kept<T>> all, Predicate<String> isPodThere, Function<T, Duration> keptFor, long now) {
-        int before = all.size();
-        for (int i = before - 1; i >= 0; i--) {
-            Kept<T> each = all.get(i);
-            each.isPodGone = !isPodThere.test(each.podUid);
-            if (!each.isPodGone) {
-                each.podSeenAt = now;
-            } else if (now - each.podSeenAt > keptFor.apply(each.value).toNanos()) {
-                all.remove(i);
-            }
-        }
-        return all.size() < before;
+        isUnsaved |= counts.expire(hasCgroup, now);
     }
 
     public boolean isUnsaved() {
@@ -309,10 +332,13 @@ public final class TerminationLog {
         isUnsaved = false;
         List<Gap> saved = gaps.all();
         Instant forgottenUntil = saved.stream().map(Gap::until).reduce(inheritedUntil, TerminationLog::later);
+        List<Termination> older =
+                values(records).filter(end -> !isDetailed(end)).toList();
         return new State(
-                all(), values(counts).toList(), forgottenUntil, saved, inheritedUntil, clock.save(), scanned.save());
+                detailed(), counts.save(), forgottenUntil, saved, inheritedUntil, clock.save(), scanned.save(), older);
     }
 
+    /** Call before the OOM ledger is restored. */
     public void restore(State state, long now) {
         clock.restore(state.clock);
         scanned.restore(state.instances);
@@ -320,12 +346,14 @@ public final class TerminationLog {
         // An older version does not say whose records its full log has dropped.
         boolean hasUnknownGaps = state.gaps == null && state.records.size() >= MAX_RECORDS;
         gaps.restore(hasUnknownGaps ? List.of(new Gap(null, null, state.forgottenUntil)) : state.gaps);
-        state.records.forEach(end -> records.add(new Kept<>(end, end.podUid(), now)));
+        List<Termination> older = Objects.requireNonNullElse(state.olderKills, List.of());
+        lastId = Stream.concat(state.records.stream(), older.stream())
+                .flatMap(end -> Stream.ofNullable(end.id()))
+                .reduce(0L, Math::max);
+        state.records.forEach(end -> records.add(new Kept<>(withId(end), now)));
+        older.stream().filter(Termination::isCountedKill).forEach(end -> addOlderKill(end, now));
         trimRecords();
-        Set<TerminationCount.Key> keys = new HashSet<>();
-        state.counts.stream()
-                .filter(count -> count.count() > 0 && keys.add(count.key()))
-                .forEach(count -> counts.add(new Kept<>(count, count.podUid(), now)));
-        trimCounts();
+        counts.restore(state.counts, now);
+        generation++;
     }
 }

@@ -1,7 +1,7 @@
 package io.kubepods.ends.termination;
 
 import io.kubepods.ends.oom.OomHistory;
-import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.oom.OomRecords;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.measure.history.Timeline;
 import io.kubepods.measure.host.OomHandlers;
@@ -17,12 +17,16 @@ public final class Terminations {
     private final WallClock clock = new WallClock();
     private final TerminationLog log = new TerminationLog(clock);
     private final Observations observations;
+    private final Recorder recorder;
+    private final KillRecords kills;
     private final TerminationDetector detector;
 
     public Terminations(NodeModel model, MemoryReader memories, OomHandlers handlers, PodSource pods) {
         observations = new Observations(model, memories, pods, clock);
+        recorder = new Recorder(pods, observations, log, clock);
+        kills = new KillRecords(pods, observations, log, recorder);
         detector = new TerminationDetector(
-                pods, observations, new Killers(model, handlers, observations, clock), log, clock);
+                pods, observations, new Killers(model, handlers, observations, clock), log, clock, recorder);
         model.findServicesWith(observations::serviceWorkingSets);
     }
 
@@ -32,30 +36,32 @@ public final class Terminations {
         log.scanned.cgroupRemoved(cgroup.name(), clock.now());
     }
 
-    public void add(OomIncident oom) {
-        detector.add(oom);
+    /** For the OOM ledger. */
+    public OomRecords oomRecords() {
+        return kills;
     }
 
     /** Call after the OOM ledger's tick. */
     public void tick(OomHistory ooms, long now, long wallMillis) {
         clock.set(now, wallMillis);
+        kills.tick(now);
         detector.tick(ooms, now);
     }
 
     /** Call after the last tick. Returns the terminations that were not returned before. */
     public List<Termination> finish(OomHistory ooms) {
         detector.finish(ooms);
-        return drainNews();
+        return recorder.drainNews(end -> true);
     }
 
-    /** Returns the terminations that were not returned before. */
+    /** Returns the settled terminations that were not returned before. */
     public List<Termination> drainNews() {
-        return detector.drainNews();
+        return recorder.drainNews(Termination::isSettled);
     }
 
     /** The number of terminations that {@link #drainNews} has left out, because too many came in one tick. */
     public long droppedNews() {
-        return detector.droppedNews();
+        return recorder.droppedNews();
     }
 
     /** The time of the last tick. */

@@ -42,6 +42,10 @@ final class WallClock {
         return Instant.ofEpochMilli(nowMillis);
     }
 
+    boolean hasTicked() {
+        return hasTicked;
+    }
+
     long nowNanos() {
         return nowNanos;
     }

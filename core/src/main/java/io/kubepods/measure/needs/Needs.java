@@ -93,8 +93,8 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
                 observed);
     }
 
-    /** A container that never runs for long shows only whether its CPU limit is too low. */
-    public Needs inCrashLoop() {
+    /** A container that has not run for long shows only whether its CPU limit is too low. */
+    public Needs onlyThrottledLimit() {
         Need limit = cpuLimit.basis.kind() == Kind.THROTTLED ? cpuLimit : Need.UNKNOWN;
         return new Needs(Need.UNKNOWN, limit, Need.UNKNOWN, Need.UNKNOWN, observed);
     }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +56,12 @@ public final class NodeModel {
     private boolean isNodeOutdated;
     private NodeStatus status = NodeStatus.UNKNOWN;
     private String podsProblem = "";
+    private long podsCurrentAt;
+    private long podsAgeNanos;
     private DiskSpace diskSpace = DiskSpace.OFF;
     private List<PodRecommendation> recommendations = List.of();
     private Supplier<Map<String, Long>> services = Map::of;
+    private Function<PodState, @Nullable PodRecommendation> earlyAdvice = pod -> null;
 
     public final CheckFailures checkFailures = new CheckFailures();
     public Duration delayThreshold = Delay.DEFAULT_THRESHOLD;
@@ -170,6 +174,15 @@ public final class NodeModel {
         shownPods().forEach(pod -> pod.setDiskSpace(latest));
     }
 
+    /** Computes a recommendation that includes the CPU limits of new containers. */
+    public @Nullable PodRecommendation earlyRecommendation(PodState pod) {
+        return earlyAdvice.apply(pod);
+    }
+
+    public void findEarlyAdviceWith(Function<PodState, @Nullable PodRecommendation> advisor) {
+        earlyAdvice = advisor;
+    }
+
     public void findServicesWith(Supplier<Map<String, Long>> workingSets) {
         services = workingSets;
     }
@@ -186,6 +199,8 @@ public final class NodeModel {
      */
     public void settlePods(PodSource source, long now) {
         podsProblem = source.problem();
+        podsCurrentAt = source.isOutdated() && podsCurrentAt != 0 ? podsCurrentAt : now;
+        podsAgeNanos = now - podsCurrentAt;
         Rankings.rankForEviction(pods);
         NodeState state = node().get(0);
         state.memory().update(state.status(), slices.ownTree());
@@ -256,6 +271,11 @@ public final class NodeModel {
     /** Why pods may have no names, in a sentence; "" if there is no known reason. */
     public String podsProblem() {
         return podsProblem;
+    }
+
+    /** For how long the pods' statuses have not been updated; zero while the API server answers. */
+    public Duration statusAge() {
+        return Duration.ofNanos(podsAgeNanos);
     }
 
     /** The node itself, as a list of one. */

@@ -65,6 +65,11 @@ public interface PodSource {
         return "";
     }
 
+    /** True if changes of pods may be missing, as while the API server is down. */
+    default boolean isOutdated() {
+        return !problem().isEmpty();
+    }
+
     /** This node as the API describes it. */
     default NodeStatus node() {
         return NodeStatus.UNKNOWN;

@@ -56,7 +56,8 @@ final class FactsCollector {
                 Known.amount(memory.available()),
                 Known.amount(memory.limit()),
                 services,
-                ends.stream().filter(FactsCollector::isShortage).toList());
+                ends.stream().filter(FactsCollector::isShortage).toList(),
+                model.statusAge());
     }
 
     /** An OOM handler may also kill on a node that has enough memory. */

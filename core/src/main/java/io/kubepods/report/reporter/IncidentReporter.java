@@ -1,9 +1,10 @@
 package io.kubepods.report.reporter;
 
+import static java.util.Objects.requireNonNull;
+
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
-import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.log.OomKill;
 import io.kubepods.ends.oom.log.OomMemory;
@@ -26,7 +27,7 @@ public final class IncidentReporter {
     public static TerminationReport terminations(
             TerminationLog log, BiFunction<Problem, Termination, Problem> withValues) {
         return new TerminationReport(
-                List.copyOf(log.all()).stream()
+                log.detailed().stream()
                         .map(end -> entry(end, withValues.apply(EndProblems.problem(end), end)))
                         .toList(),
                 log.gaps().all());
@@ -42,18 +43,14 @@ public final class IncidentReporter {
     }
 
     /** Always starts with "OOM kill in", so that people can search logs for it. */
-    public static String line(OomIncident oom) {
-        return line(oom, EndProblems.problem(Termination.of(oom)));
+    public static String killLine(Termination kill) {
+        return subject(kill) + ": " + ProblemLine.of(EndProblems.problem(Termination.of(requireNonNull(kill.oom()))));
     }
 
-    private static String line(OomIncident oom, Problem problem) {
-        return subject(oom) + ": " + ProblemLine.of(problem);
-    }
-
-    public static String subject(OomIncident oom) {
-        String container = oom.container().isEmpty() ? " (container unknown)" : "/" + oom.container();
-        String subject = oom.pod().isEmpty() ? "an unknown pod" : path(oom.namespace(), oom.pod()) + container;
-        return "OOM kill in " + subject;
+    public static String subject(Termination kill) {
+        String container = kill.container().isEmpty() ? " (container unknown)" : "/" + kill.container();
+        return "OOM kill in "
+                + (kill.pod().isEmpty() ? "an unknown pod" : path(kill.namespace(), kill.pod()) + container);
     }
 
     private static String path(String namespace, String pod) {
@@ -78,27 +75,25 @@ public final class IncidentReporter {
                 List.of(problem));
     }
 
-    public static IncidentReport ooms(OomHistory ooms, BiFunction<Problem, Termination, Problem> withValues) {
+    public static IncidentReport ooms(TerminationLog log, BiFunction<Problem, Termination, Problem> withValues) {
         return new IncidentReport(
-                List.copyOf(ooms.incidents()).stream()
-                        .map(oom -> incident(oom, withValues))
-                        .toList(),
-                ooms.gaps().all());
+                log.kills().stream().map(end -> incident(end, withValues)).toList(),
+                log.gapsOfKills().all());
     }
 
     private static IncidentReport.Incident incident(
-            OomIncident oom, BiFunction<Problem, Termination, Problem> withValues) {
+            Termination end, BiFunction<Problem, Termination, Problem> withValues) {
+        OomIncident oom = requireNonNull(end.oom());
         OomKill kill = oom.victim();
         OomMemory memory = kill == null ? null : kill.memory();
 
-        Termination end = Termination.of(oom);
         Problem problem = withValues.apply(EndProblems.problem(end), end);
         return new IncidentReport.Incident(
-                oom.time(),
+                end.time(),
                 Known.text(oom.namespace()),
                 Known.text(oom.pod()),
                 Known.text(oom.podUid()),
-                Known.text(oom.container()),
+                Known.text(end.container()),
                 Known.text(oom.containerId()),
                 Code.of(oom.cause()),
                 Known.amount(oom.kills()),
@@ -106,7 +101,7 @@ public final class IncidentReporter {
                 Known.amount(oom.unattributedBytes()),
                 kill == null ? null : victim(kill),
                 memory == null ? null : memory(memory),
-                line(oom, problem),
+                subject(end) + ": " + ProblemLine.of(problem),
                 List.of(problem));
     }
 

@@ -6,9 +6,9 @@ import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.diagnosis.checks.storage.LastDiskUse;
-import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Recovery;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.node.NodeModel;
@@ -16,11 +16,11 @@ import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnoses the pods of one sample, so that all reports show the same problems. */
@@ -33,24 +33,17 @@ final class NodeDiagnosis {
     /** The newest first. */
     private final List<Termination> ends;
 
+    /** By the uid of the pod. */
+    private final Map<String, List<EndProblems.Judged>> judged = new HashMap<>();
+
     /** @param pods finds a pod by its uid; null if the API does not have it */
-    NodeDiagnosis(
-            NodeModel model,
-            List<OomIncident> ooms,
-            List<Termination> terminations,
-            Function<String, @Nullable Pod> pods,
-            Instant now) {
+    NodeDiagnosis(NodeModel model, List<Termination> terminations, Function<String, @Nullable Pod> pods, Instant now) {
+
         this.model = model;
         this.pods = pods;
         this.now = now;
         facts = new FactsCollector(model, terminations, now);
-        // An OOM incident is kept longer than its termination, and is known some seconds earlier.
-        Stream<Termination> otherOoms = ooms.stream()
-                .filter(oom -> terminations.stream().noneMatch(end -> end.isCausedBy(oom)))
-                .map(Termination::of);
-        ends = Stream.concat(terminations.stream(), otherOoms)
-                .sorted(Comparator.comparing(Termination::time).reversed())
-                .toList();
+        ends = terminations;
     }
 
     /** The newest first. */
@@ -59,7 +52,28 @@ final class NodeDiagnosis {
     }
 
     Diagnosis of(PodState pod) {
-        return guarded(() -> withoutValues(pod).map(each -> withValues(each, pod.namespace(), pod.name(), pod.spec())));
+        return guarded(() -> withoutValues(pod).map(each -> withValues(each, pod)));
+    }
+
+    /** A throttled container gets its limit by the rule of the advice, also before there is any advice. */
+    private Problem withValues(Problem problem, PodState pod) {
+        boolean isEarly = problem.time() == null
+                && Problem.CPU.equals(problem.resource())
+                && model.shownContainersOf(pod).stream()
+                        .anyMatch(each -> each.name().equals(problem.container())
+                                && !each.observer().isEnough());
+        if (!isEarly) {
+            return withValues(problem, pod.namespace(), pod.name(), pod.spec());
+        }
+        Problem valued = RaiseValues.addTo(
+                problem,
+                model.earlyRecommendation(pod),
+                pod.spec(),
+                model.node().get(0).status());
+        return valued.raise()
+                .filter(raise -> raise.source() == Raise.Source.ADVICE)
+                .map(raise -> valued.with(raise.with(raise.edits(), Raise.Source.ESTIMATE)))
+                .orElse(valued);
     }
 
     private Problem withValues(Problem problem, String namespace, String name, PodSpec spec) {
@@ -81,12 +95,15 @@ final class NodeDiagnosis {
                 .map(each -> withValues(each, namespace, name, PodSpec.NONE)));
     }
 
-    /** @param state null for a pod without a cgroup, whose problems already have their values */
-    List<Harm> harms(PodHarms harms, List<Problem> problems, @Nullable PodState state) {
+    /** @param state null for a pod without a cgroup */
+    List<Harm> harms(PodHarms pod, List<Problem> problems, @Nullable PodState state) {
         try {
-            return harms.of(
+            return pod.of(
                     problems,
-                    each -> state == null ? each : withValues(each, state.namespace(), state.name(), state.spec()));
+                    judged(pod.uid(), pod.namespace(), pod.name()),
+                    each -> state == null
+                            ? withValues(each, pod.namespace(), pod.name(), PodSpec.NONE)
+                            : withValues(each, state));
         } catch (RuntimeException bug) {
             model.checkFailures.add(bug);
             return List.of();
@@ -103,25 +120,32 @@ final class NodeDiagnosis {
         }
     }
 
-    /** Includes those of earlier pods with this name. */
     private List<Problem> ends(String uid, String namespace, String name) {
-        List<Termination> own =
-                ends.stream().filter(end -> end.belongsTo(uid, namespace, name)).toList();
+        List<EndProblems.Judged> own = judged(uid, namespace, name);
         if (own.isEmpty()) {
             return List.of();
         }
         Pod pod = pods.apply(uid);
-        return EndProblems.summarize(
-                        own,
+        List<Termination> records = own.stream().map(EndProblems.Judged::end).toList();
+        return EndProblems.summarize(own).stream()
+                .map(problem -> LastDiskUse.addTo(problem, records, model.diskSpace()))
+                .map(problem -> pod == null ? problem : Acceptance.apply(problem, pod.accepted()))
+                .toList();
+    }
+
+    /** Includes the terminations of earlier pods with this name. */
+    private List<EndProblems.Judged> judged(String uid, String namespace, String name) {
+        return judged.computeIfAbsent(
+                uid,
+                unused -> EndProblems.judge(
+                        ends.stream()
+                                .filter(end -> end.belongsTo(uid, namespace, name))
+                                .toList(),
                         now,
                         end -> end.podUid().equals(uid) || end.isOver() != null
                                 ? since(end)
-                                : sinceEarlierPod(end, pod),
-                        model.checkFailures::add)
-                .stream()
-                .map(problem -> LastDiskUse.addTo(problem, own, model.diskSpace()))
-                .map(problem -> pod == null ? problem : Acceptance.apply(problem, pod.accepted()))
-                .toList();
+                                : sinceEarlierPod(end, pods.apply(uid)),
+                        model.checkFailures::add));
     }
 
     private EndProblems.Since sinceEarlierPod(Termination end, @Nullable Pod successor) {

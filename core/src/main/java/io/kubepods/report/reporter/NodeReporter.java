@@ -3,7 +3,6 @@ package io.kubepods.report.reporter;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.ProblemLine;
-import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomSeries;
 import io.kubepods.ends.oom.OomTotals;
 import io.kubepods.ends.termination.EndedContainer;
@@ -27,6 +26,7 @@ import io.kubepods.measure.throttling.Delay;
 import io.kubepods.model.Code;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.report.AlertReport;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.ContainerReport.Cpu;
@@ -65,20 +65,28 @@ public final class NodeReporter {
 
         @Nullable
         LastTermination end;
+
+        void addKill(Termination kill) {
+            if (oom == null) {
+                oom = new LastOom(
+                        kill.time(), Code.of(Objects.requireNonNull(kill.oom()).cause()));
+                podUid = kill.containerName().isEmpty() ? "" : kill.podUid();
+            }
+        }
     }
 
     private NodeReporter() {}
 
     /**
-     * @param incidents the newest first, like the terminations
+     * @param terminations the newest first
      * @param pods finds a pod by its uid; null if the API does not have it
      */
     public static NodeReport report(
             NodeModel model,
             OomTotals totals,
-            List<OomIncident> incidents,
             List<Termination> terminations,
             Function<String, @Nullable Pod> pods,
+            List<AlertReport> alerts,
             Instant now) {
         NodeState node = model.node().get(0);
         NodeReport.Memory memory = new NodeReport.Memory(
@@ -92,13 +100,13 @@ public final class NodeReporter {
                 now,
                 node.kernel(),
                 memory,
-                ContainerOrder.TROUBLE.sort(containers(model, totals, incidents, terminations, pods, now)));
+                ContainerOrder.TROUBLE.sort(containers(model, totals, terminations, pods, now)),
+                alerts);
     }
 
     private static List<ContainerReport> containers(
             NodeModel model,
             OomTotals totals,
-            List<OomIncident> incidents,
             List<Termination> terminations,
             Function<String, @Nullable Pod> pods,
             Instant now) {
@@ -108,11 +116,10 @@ public final class NodeReporter {
             pastOf.apply(new Name(series.namespace(), series.pod(), series.container())).ooms =
                     Known.amount(series.counts().incidents());
         }
-        for (OomIncident oom : incidents) {
-            Past past = pastOf.apply(new Name(oom.namespace(), oom.pod(), oom.container()));
-            if (past.oom == null) {
-                past.oom = new LastOom(oom.time(), Code.of(oom.cause()));
-                past.podUid = oom.hasName() && !oom.container().isEmpty() ? oom.podUid() : "";
+        for (Termination end : terminations) {
+            if (end.isCountedKill()) {
+                pastOf.apply(new Name(end.namespace(), end.pod(), end.container()))
+                        .addKill(end);
             }
         }
         for (Termination end : terminations) {
@@ -124,7 +131,7 @@ public final class NodeReporter {
                 }
             });
         }
-        NodeDiagnosis diagnoses = new NodeDiagnosis(model, incidents, terminations, pods, now);
+        NodeDiagnosis diagnoses = new NodeDiagnosis(model, terminations, pods, now);
         Map<PodState, Diagnosis> byPod = new HashMap<>();
         List<ContainerReport> containers = new ArrayList<>();
         for (ContainerState container : model.shownContainers()) {

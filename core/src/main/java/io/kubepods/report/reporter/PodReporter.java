@@ -6,8 +6,6 @@ import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
-import io.kubepods.ends.oom.OomHistory;
-import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.UnattributedMemory;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.Terminations;
@@ -66,24 +64,22 @@ public final class PodReporter {
             NodeModel model,
             PodState pod,
             @Nullable String only,
-            OomHistory incidents,
             Terminations terminations,
             Function<String, @Nullable Pod> pods) {
-        Diagnosis diagnosis =
-                about(only, diagnose(model, incidents, terminations, pods).of(pod));
+        Diagnosis diagnosis = about(only, diagnose(model, terminations, pods).of(pod));
 
         Predicate<String> isAsked = name -> only == null || name.equals(only);
-        List<OomIncident> ooms = incidents.incidents().stream()
-                .filter(oom -> oom.podUid().equals(pod.uid()) && isAsked.test(oom.container()))
+        List<Termination> ooms = terminations.log().kills().stream()
+                .filter(end -> end.podUid().equals(pod.uid()) && isAsked.test(end.container()))
                 .toList();
         List<ContainerState> all = model.shownContainersOf(pod);
         List<ContainerState> asked =
                 all.stream().filter(each -> isAsked.test(each.name())).toList();
-        List<Termination> ends = terminations.log().all().stream()
+        List<Termination> ends = terminations.log().detailed().stream()
                 .filter(end -> end.belongsTo(pod.uid(), pod.namespace(), pod.name()))
                 .filter(end -> only == null || end.concerns(only))
                 .toList();
-        Instant dropped = Optional.ofNullable(droppedUntil(pod.namespace(), pod.name(), incidents, terminations))
+        Instant dropped = Optional.ofNullable(droppedUntil(pod.namespace(), pod.name(), terminations))
                 .filter(terminations.now().minus(GAP_MATTERS)::isBefore)
                 .orElse(null);
         Cgroup whole = only == null ? pod.cgroup() : null;
@@ -93,7 +89,8 @@ public final class PodReporter {
                 pod.pod() == null ? Objects.requireNonNullElse(Known.text(model.podsProblem()), NOT_LISTED) : null;
         List<PodReport.Oom> lastOoms = ooms.stream()
                 .limit(MAX_OOMS)
-                .map(oom -> new PodReport.Oom(oom.time(), Code.of(oom.cause()), IncidentReporter.line(oom)))
+                .map(end -> new PodReport.Oom(
+                        end.time(), Code.of(Objects.requireNonNull(end.oom()).cause()), IncidentReporter.killLine(end)))
                 .toList();
         List<Timeline> history = Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
                 .toList();
@@ -135,28 +132,24 @@ public final class PodReporter {
     }
 
     /** @param ends of a pod without a cgroup, the newest first; at least one */
-    public static PodReport ended(
+    public static PodReport.Builder ended(
             NodeModel model,
             List<Termination> ends,
             @Nullable String only,
-            OomHistory incidents,
             Terminations terminations,
             Function<String, @Nullable Pod> pods) {
         Termination last = ends.get(0);
-        Diagnosis diagnosis = about(
-                only,
-                diagnose(model, incidents, terminations, pods).ofEnded(last.podUid(), last.namespace(), last.pod()));
-        Instant dropped = droppedUntil(last.namespace(), last.pod(), incidents, terminations);
+        Diagnosis diagnosis =
+                about(only, diagnose(model, terminations, pods).ofEnded(last.podUid(), last.namespace(), last.pod()));
+        Instant dropped = droppedUntil(last.namespace(), last.pod(), terminations);
         return PodReport.builder(last.namespace(), last.pod(), last.podUid(), terminations.now())
                 .verdict(diagnosis.problems(), diagnosis.notes(), notChecked(diagnosis, dropped))
-                .past(IncidentReporter.entries(ends), history(ends, only).toList(), dropped)
-                .build();
+                .past(IncidentReporter.entries(ends), history(ends, only).toList(), dropped);
     }
 
     private static NodeDiagnosis diagnose(
-            NodeModel model, OomHistory incidents, Terminations terminations, Function<String, @Nullable Pod> pods) {
-        return new NodeDiagnosis(
-                model, incidents.incidents(), terminations.log().all(), pods, terminations.now());
+            NodeModel model, Terminations terminations, Function<String, @Nullable Pod> pods) {
+        return new NodeDiagnosis(model, terminations.log().all(), pods, terminations.now());
     }
 
     private static Diagnosis about(@Nullable String container, Diagnosis diagnosis) {
@@ -177,18 +170,14 @@ public final class PodReporter {
     }
 
     /** Returns the time up to which records were dropped that may be newer than all that are left of this pod; null if there are none. */
-    public static @Nullable Instant droppedUntil(
-            String namespace, String pod, OomHistory ooms, Terminations terminations) {
-        Stream<Instant> killed = ooms.incidents().stream()
-                .filter(oom -> oom.namespace().equals(namespace) && oom.pod().equals(pod))
-                .map(OomIncident::time);
-        Stream<Instant> ended = terminations.log().all().stream()
+    public static @Nullable Instant droppedUntil(String namespace, String pod, Terminations terminations) {
+        Instant lastKept = terminations.log().all().stream()
                 .filter(end -> end.namespace().equals(namespace) && end.pod().equals(pod))
-                .map(Termination::time);
-        Instant lastKept =
-                Stream.concat(killed, ended).max(Comparator.naturalOrder()).orElse(Instant.MIN);
+                .map(Termination::time)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
         Instant lately = terminations.now().minus(GAP_MATTERS);
-        return Stream.concat(ooms.gaps().all().stream(), terminations.log().gaps().all().stream())
+        return Stream.concat(terminations.log().gapsOfKills().all().stream(), terminations.log().gaps().all().stream())
                 .filter(gap -> gap.mayInclude(namespace, pod)
                         && (gap.pod() != null || gap.until().isAfter(lately)))
                 .map(Gap::until)

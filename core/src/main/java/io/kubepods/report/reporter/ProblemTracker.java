@@ -1,11 +1,11 @@
 package io.kubepods.report.reporter;
 
 import io.kubepods.alert.Harm;
+import io.kubepods.alert.OpenAlerts;
 import io.kubepods.alert.PodHarms;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.linux.cgroup.CgroupName;
@@ -78,7 +78,7 @@ public final class ProblemTracker {
         final Map<Key, Found> held = new HashMap<>(0);
         List<OngoingProblem> problems = List.of();
         List<Harm> harms = List.of();
-        boolean isWaitingForNames;
+
         long turn;
 
         @Nullable
@@ -113,12 +113,11 @@ public final class ProblemTracker {
     }
 
     /** Call after a sample. Returns the same list until a problem changes. */
-    public List<OngoingProblem> update(
-            NodeModel model, List<OomIncident> ooms, List<Termination> terminations, Instant time, long now) {
-        NodeDiagnosis node = new NodeDiagnosis(model, ooms, terminations, pods, time);
+    public List<OngoingProblem> update(NodeModel model, List<Termination> terminations, Instant time, long now) {
+        NodeDiagnosis node = new NodeDiagnosis(model, terminations, pods, time);
         List<Subject> subjects = subjects(model, node.ends(), time);
-        Map<String, Integer> endsOfPod = new HashMap<>();
-        node.ends().forEach(end -> endsOfPod.merge(end.podUid(), hash(end), Integer::sum));
+        Map<String, Integer> endsByName = new HashMap<>();
+        node.ends().forEach(end -> endsByName.merge(end.pod(), hash(end), Integer::sum));
         double share = Math.min(1, (double) (now - updatedAt) / ROUND_NANOS);
         int due = Math.max(MIN_PODS_AT_ONCE, (int) Math.ceil(share * subjects.size()));
         updatedAt = now;
@@ -129,15 +128,15 @@ public final class ProblemTracker {
         for (Subject subject : subjects) {
             Tracked pod = subject.tracked;
             PodState state = subject.state;
-            Pod version = state == null ? null : state.pod();
-            int ends = endsOfPod.getOrDefault(subject.uid, 0);
-            boolean hasNews = pod.hashOfEnds != ends || pod.isWaitingForNames || !Objects.equals(pod.version, version);
+            Pod version = state == null ? pods.apply(subject.uid) : state.pod();
+            int ends = endsByName.getOrDefault(subject.name, 0);
+            boolean hasNews = pod.hashOfEnds != ends || !Objects.equals(pod.version, version);
             if (due-- > 0 || pod.turn == 0 || hasNews) {
                 pod.forgetOutdated(version);
                 pod.turn = ++turns;
                 pod.version = version;
                 pod.hashOfEnds = ends;
-                List<Problem> diagnosed = diagnose(subject, node);
+                List<Problem> diagnosed = diagnose(subject, node, time);
                 findHarms(subject, diagnosed, node, time);
                 List<OngoingProblem> found = ongoing(subject, diagnosed, now);
                 if (!found.equals(pod.problems)) {
@@ -158,15 +157,13 @@ public final class ProblemTracker {
     }
 
     private void findHarms(Subject subject, List<Problem> problems, NodeDiagnosis node, Instant time) {
-        PodHarms harms =
-                new PodHarms(subject.uid, subject.namespace, subject.name, pods.apply(subject.uid), node.ends(), time);
-        subject.tracked.isWaitingForNames = !problems.isEmpty() && harms.isWaitingForNames();
+        PodHarms harms = new PodHarms(subject.uid, subject.namespace, subject.name, pods.apply(subject.uid), time);
         subject.tracked.harms = node.harms(harms, problems, subject.state);
     }
 
-    /** The record of an OOM kill gets its container some seconds later. */
+    /** Changes with each update of the record that matters for a problem or an alert. */
     private static int hash(Termination end) {
-        return Objects.hash(end.time(), end.cause(), end.containers().size());
+        return Objects.hash(end.id(), end.kill(), end.container(), end.accepted(), end.isOver(), end.isLimitRaised());
     }
 
     /** The exported pods, and those without a cgroup that have ended lately. Each name occurs once. */
@@ -181,7 +178,9 @@ public final class ProblemTracker {
             subjects.add(subject(pod.uid(), pod.namespace(), pod.name(), pod));
         }
         for (Termination end : lastEnds.values()) {
-            if (!end.pod().isEmpty() && isRecent(end, time) && names.add(List.of(end.namespace(), end.pod()))) {
+            if (!end.pod().isEmpty()
+                    && OpenAlerts.isRecent(end.time(), time)
+                    && names.add(List.of(end.namespace(), end.pod()))) {
                 subjects.add(subject(end.podUid(), end.namespace(), end.pod(), null));
             }
         }
@@ -202,11 +201,15 @@ public final class ProblemTracker {
         return end.time().isAfter(time.minus(isDeleted || mayBeRetried ? EndProblems.JUST_NOW : END_WITHOUT_CGROUP));
     }
 
-    private List<Problem> diagnose(Subject subject, NodeDiagnosis node) {
+    private List<Problem> diagnose(Subject subject, NodeDiagnosis node, Instant time) {
         PodState state = subject.state;
         if (state == null) {
             subject.tracked.held.clear();
-            return node.ofEnded(subject.uid, subject.namespace, subject.name).problems();
+            boolean isRecent =
+                    node.ends().stream().anyMatch(end -> end.podUid().equals(subject.uid) && isRecent(end, time));
+            return isRecent
+                    ? node.ofEnded(subject.uid, subject.namespace, subject.name).problems()
+                    : List.of();
         }
         return node.guarded(() -> {
                     beforeDiagnosis.accept(state);

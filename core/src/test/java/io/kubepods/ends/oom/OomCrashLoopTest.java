@@ -35,7 +35,7 @@ class OomCrashLoopTest extends NodeScenario {
             node.name(uid(1), "shop-0", Map.of(id(i), "api~", id(i + 1), "api"));
             oom.tick();
             node.reads.clear();
-            node.sampler.oomHistory(OomHistory::drainNewIncidents); // as the agent does, for its log
+            oom.drainNews(); // as the agent does, for its log
             if (i == SECONDS / 6) {
                 heap = LiveHeap.bytes();
             }

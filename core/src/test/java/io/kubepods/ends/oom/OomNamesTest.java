@@ -43,19 +43,19 @@ class OomNamesTest extends NodeScenario {
     @Test
     void newIncidentWaitsForTheName() {
         oom.killUnnamed(1, 3);
-        assertEquals(List.of(), node.sampler.oomHistory(OomHistory::drainNewIncidents));
+        assertEquals(List.of(), oom.drainNews());
         nameContainer();
-        assertEquals(List.of("init"), containers(node.sampler.oomHistory(OomHistory::drainNewIncidents)));
-        assertEquals(List.of(), node.sampler.oomHistory(OomHistory::drainNewIncidents));
+        assertEquals(List.of("init"), containers(oom.drainNews()));
+        assertEquals(List.of(), oom.drainNews());
     }
 
     @Test
-    void newIncidentIsReportedWithoutANameAfterTenSeconds() {
+    void newIncidentIsReportedWithoutANameAfterThirtySeconds() {
         oom.killUnnamed(1, 3);
-        oom.ticks(10);
-        assertEquals(List.of(ID), containers(node.sampler.oomHistory(OomHistory::drainNewIncidents)));
+        oom.ticks(30);
+        assertEquals(List.of(ID), containers(oom.drainNews()));
         oom.killUnnamed(1, 4);
-        assertEquals(List.of("000000000004"), containers(node.sampler.oomHistory(OomHistory::drainLastIncidents)));
+        assertEquals(List.of("000000000004"), containers(OomNode.incidents(node.sampler.finish())));
     }
 
     /** Otherwise the kill would increase two series. */
@@ -100,7 +100,7 @@ class OomNamesTest extends NodeScenario {
     void unknownIdBelongsToThePodsOnlyContainer() {
         node.onlyContainer(uid(2), "cart-0", id(9), "cart");
         oom.killUnnamed(2, 5);
-        assertEquals(List.of("cart"), containers(node.sampler.oomHistory(OomHistory::drainNewIncidents)));
+        assertEquals(List.of("cart"), containers(oom.drainNews()));
         assertEquals("2 container_limit=1", oom.shown("cart-0/cart"));
     }
 

@@ -5,11 +5,14 @@ import static io.kubepods.PlainNode.podPath;
 
 import io.kubepods.PlainNode;
 import io.kubepods.PlainNode.Event;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.SampledNode;
 import io.kubepods.sampler.SavedState;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -207,5 +210,14 @@ public final class OomNode {
         if (incidents != 0) {
             text.append(' ').append(cause.label()).append('=').append(incidents);
         }
+    }
+
+    /** Returns the kills that the agent would now write to its log. */
+    List<OomIncident> drainNews() {
+        return incidents(node.sampler.terminations(Terminations::drainNews));
+    }
+
+    static List<OomIncident> incidents(List<Termination> kills) {
+        return kills.stream().map(kill -> Objects.requireNonNull(kill.oom())).toList();
     }
 }

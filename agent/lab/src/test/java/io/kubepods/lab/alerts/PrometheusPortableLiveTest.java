@@ -1,8 +1,8 @@
 package io.kubepods.lab.alerts;
 
 import io.kubepods.agent.support.AlertNode;
-import io.kubepods.agent.support.AlertNode.TestPod;
 import io.kubepods.agent.support.Rules;
+import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -72,7 +72,10 @@ class OomKillsBenchmark {
                 .results()
                 .forEach(kill -> killed.computeIfAbsent(kill.group(1).replace('_', '-'), uid -> new HashSet<>())
                         .add(kill.group(2)));
-        Set<String> names = new HashSet<>();
+        Set<String> names = new HashSet<>(List.of("full-raised", "standard-raised"));
+        for (String name : names) {
+            judgeRaises(name, out);
+        }
         for (String line : Files.readAllLines(out.resolve("pods"))) {
             JsonNode pod = JsonMapper.shared().readTree(line);
             names.add(pod.at("/metadata/name").asString());
@@ -91,6 +94,38 @@ class OomKillsBenchmark {
                 .forEach(each -> System.out.println(each.labels() + " " + series.get(each)));
         assertTrue(rates.values().stream().mapToInt(counts -> counts[0]).sum() >= 60);
         assertEquals("", String.join("\n", faults));
+    }
+
+    /** Each limit that is too low has one alert, which recommends the next limit, and ends when that is set. */
+    private void judgeRaises(String pod, Path out) throws IOException {
+        List<String[]> raises = Files.readAllLines(out.resolve("raises")).stream()
+                .map(line -> line.split(" ", -1))
+                .filter(each -> each[0].equals(pod))
+                .toList();
+        List<String> scrapes = Files.readAllLines(out.resolve("scrapes"));
+        List<String> expected = new ArrayList<>();
+        for (int i = 1; i < raises.size(); i++) {
+            String limit = raises.get(i - 1)[1];
+            expected.add(limit + " to " + raises.get(i)[1]);
+            long lastSeen = scrapes.stream()
+                    .filter(line -> line.contains("pod=\"" + pod + "\"") && line.contains("limit=\"" + limit + "\""))
+                    .mapToLong(line -> Long.parseLong(line.substring(0, line.indexOf(' '))))
+                    .max()
+                    .orElseThrow();
+            long seconds = lastSeen - Long.parseLong(raises.get(i)[2]);
+            System.out.println(pod + ": the alert at " + limit + " was last seen " + seconds + " s after the raise to "
+                    + raises.get(i)[1]);
+            if (seconds > 120) {
+                faults.add(pod + " kept its alert at " + limit + " for " + seconds + " s");
+            }
+        }
+        List<String> found = alerts().filter(each ->
+                        each.label("pod").equals(pod) && each.label("alert").equals("oom"))
+                .map(each -> each.label("limit") + " to " + each.label("recommended"))
+                .toList();
+        if (found.size() != 2 || !found.containsAll(expected)) {
+            faults.add(pod + " had the alerts " + found + " instead of " + expected);
+        }
     }
 
     private Stream<Sample> alerts() {

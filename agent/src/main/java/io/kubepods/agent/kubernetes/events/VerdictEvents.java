@@ -105,7 +105,7 @@ public final class VerdictEvents {
             return;
         }
         String container = requireNonNullElse(problem.container(), "");
-        String subject = oom != null ? IncidentReporter.subject(oom) : subject(container);
+        String subject = oom != null ? IncidentReporter.subject(end) : subject(container);
         events.offer(new PodEvent(
                 end.time(),
                 end.namespace(),

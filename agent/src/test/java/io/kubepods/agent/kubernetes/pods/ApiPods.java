@@ -8,6 +8,7 @@ import io.kubepods.model.kubelet.PodSource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import tools.jackson.databind.JsonNode;
@@ -17,9 +18,15 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 public final class ApiPods {
     private final PodStore store;
     private final SummaryReader summaries;
+    private boolean isConnected = true;
 
     public ApiPods(LongSupplier nanos) {
-        store = new PodStore(nanos);
+        store = new PodStore(nanos) {
+            @Override
+            public String problem() {
+                return isConnected ? "" : "Cannot reach the API server.";
+            }
+        };
         summaries = new SummaryReader(store);
     }
 
@@ -40,6 +47,16 @@ public final class ApiPods {
 
     public PodSource source() {
         return store;
+    }
+
+    public void disconnect() {
+        isConnected = false;
+    }
+
+    /** Lists all pods, as at the start and after an outage. */
+    public void connect(Collection<Pod> all) {
+        store.replaceAll(all);
+        isConnected = true;
     }
 
     public void put(Pod pod) {

@@ -102,7 +102,8 @@ final class LimitDelay {
         return new Course(
                 recurring.lasted(),
                 seconds() < DelayEstimator.AT_LIMIT_SECONDS ? Math.round(100 * seconds()) / 100.0 : 0,
-                true);
+                true,
+                recurring.quietFor());
     }
 
     private String longer() {

@@ -117,6 +117,13 @@ final class RecurringDelay {
                 : minutes.get(longDelays().get(0));
     }
 
+    /** Call only if it {@link #exists}. */
+    Duration quietFor() {
+        return Duration.ofMinutes(IntStream.range(0, minutes.size())
+                .takeWhile(age -> !(minutes.get(age) >= threshold))
+                .count());
+    }
+
     double severity(double seconds) {
         return Math.min(Problem.WORST_WARNING, Problem.WARNING + 10 * Math.log(seconds / threshold));
     }

@@ -41,7 +41,8 @@ class OomKilledTest {
                 .toList();
         assertEquals(
                 List.of("1 OOM-killed at its memory limit of 272Mi", "2 OOM-killed at its memory limit of 160Mi"),
-                EndProblems.summarize(kills, FactsText.NOW, end -> EndProblems.Since.DOWN, bug -> {}).stream()
+                EndProblems.summarize(EndProblems.judge(kills, FactsText.NOW, end -> EndProblems.Since.DOWN, bug -> {}))
+                        .stream()
                         .map(each -> each.count() + " " + each.title())
                         .toList());
     }

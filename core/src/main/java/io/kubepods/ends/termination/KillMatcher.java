@@ -1,19 +1,23 @@
 package io.kubepods.ends.termination;
 
+import static java.util.Objects.requireNonNull;
+
 import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the OOM kills that can have ended one instance of a container. */
-record OomKills(OomHistory history, Pod pod, String id, String name, ContainerExit exit, Instant time) {
+/** Matches one exit in a pod's status to the OOM kill that has caused it. */
+record KillMatcher(
+        TerminationLog log, OomHistory history, Pod pod, String id, String name, ContainerExit exit, Instant time) {
     /** An end that is older may have another cause than the kill, whose time is not known. */
     private static final Duration LATEST = Duration.ofHours(1);
 
@@ -21,17 +25,25 @@ record OomKills(OomHistory history, Pod pod, String id, String name, ContainerEx
      * @param isKnown true for the id of any container of the pod, unlike that of a sandbox
      * @param wasWatched false if no agent ran at this end. Without the kernel log, its kill then has the time of the next agent's start
      */
-    Optional<OomIncident> lastIncident(Predicate<String> isKnown, boolean wasWatched) {
+    Optional<Termination> inOwnPod(Predicate<String> isKnown, boolean wasWatched) {
         Duration late = Duration.ofNanos(wasWatched ? 0 : Math.min(history.downtimeNanos(), LATEST.toNanos()));
-        List<OomIncident> ofPod = history.incidents().stream()
-                .filter(each -> each.podUid().equals(pod.uid()))
-                .toList();
-        return Stream.concat(
-                        ofPod.stream().filter(each -> each.containerId().equals(id)),
-                        ofPod.stream()
-                                .filter(each -> !isKnown.test(each.containerId())
-                                        && Causes.canHaveEnded(each, name, exit, time, late)))
-                .findFirst();
+        List<Termination> ofPod =
+                log.ofPod(pod.uid()).filter(Termination::isCountedKill).toList();
+        Stream<Termination> own =
+                ofPod.stream().filter(each -> oom(each).containerId().equals(id));
+        // A kill in a sandbox can end several containers, so one that already has an exit is the last choice.
+        Stream<Termination> unassigned = ofPod.stream()
+                .filter(each -> !isKnown.test(oom(each).containerId())
+                        && Causes.canHaveEnded(oom(each), name, exit, time, late))
+                .sorted(Comparator.comparing(Termination::hasExit));
+        // The instance may have survived its own kill, and then have had one that only its pod has counted.
+        return Stream.concat(own, unassigned)
+                .min(Comparator.comparing(
+                        each -> !Causes.isOom(exit, Duration.between(oom(each).time(), time))));
+    }
+
+    private static OomIncident oom(Termination kill) {
+        return requireNonNull(kill.oom());
     }
 
     @Nullable
@@ -53,12 +65,13 @@ record OomKills(OomHistory history, Pod pod, String id, String name, ContainerEx
         return mayBeOom(exit) ? history.earlierKills().ofRemoved(pod.uid()) : 0;
     }
 
-    /** The kills since this end that only a slice has counted, because their pods were gone; 0 if this exit shows no kill. */
-    long countedInUnknownPods() {
-        return history.incidents().stream()
-                .filter(each ->
-                        mayBeOom(exit) && each.podUid().isEmpty() && each.time().isAfter(time))
-                .count();
+    /** The kills that only a slice has counted, because their pods were gone, and of which one can be this exit. The oldest first. */
+    List<Termination> inUnknownPods(boolean wasWatched) {
+        Duration late = wasWatched ? Duration.ZERO : LATEST;
+        return log.ofPod("")
+                .filter(each -> each.isCountedKill() && Causes.canHaveEnded(oom(each), name, exit, time, late))
+                .sorted(Comparator.comparing(Termination::time))
+                .toList();
     }
 
     /** The pod's ended instances, without those that have ended otherwise. The status shows only the last two of each container. */

@@ -1,0 +1,168 @@
+package io.kubepods.agent.support;
+
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.podPath;
+import static io.kubepods.PlainNode.uid;
+
+import io.kubepods.PlainNode;
+import io.kubepods.SimulatedNode;
+import java.time.Instant;
+
+/** A container of a {@link TestPod}: its cgroup, its spec and its status. */
+public final class TestContainer {
+    public final String name;
+    boolean hasProbe;
+
+    private final AlertNode host;
+    private final SimulatedNode node;
+    private final TestPod pod;
+    private int cpuMillis;
+    private int mebibytes;
+    private long usedMebibytes;
+    private int instance;
+    private int restarts;
+    private Instant startedAt = Instant.EPOCH;
+    private String state = "waiting: {reason: ContainerCreating}";
+    private String lastState = "";
+    private int busyPeriods;
+    private long periods;
+    private long usedMicros;
+    private long throttledMicros;
+
+    TestContainer(AlertNode host, TestPod pod, String name, int cpuMillis, int mebibytes) {
+        this.host = host;
+        this.pod = pod;
+        this.name = name;
+        node = host.node;
+        setLimits(cpuMillis, mebibytes);
+    }
+
+    public int cpuMillis() {
+        return cpuMillis;
+    }
+
+    public int mebibytes() {
+        return mebibytes;
+    }
+
+    private String path() {
+        return containerPath(pod.number, instance);
+    }
+
+    void start(Instant time) {
+        instance = host.nextId();
+        startedAt = time;
+        state = "running: {startedAt: '" + time + "'}";
+        periods = 0;
+        usedMicros = 0;
+        throttledMicros = 0;
+        node.add(uid(pod.number), id(instance));
+        node.writeEvents(podPath(pod.number));
+        node.writeEvents(path());
+        node.write(path(), "cpu.stat", PlainNode.cpuStat(0, 0, 0, 0));
+        use(name.equals("main") ? 80 : 10);
+        writeLimits();
+    }
+
+    public void use(long used) {
+        usedMebibytes = used;
+        writeUse(path(), used);
+        writeUse(
+                podPath(pod.number),
+                pod.containers.stream().mapToLong(each -> each.usedMebibytes).sum());
+    }
+
+    private void writeUse(String cgroup, long used) {
+        node.write(cgroup, "memory.current", (used << 20) + "\n");
+        node.write(cgroup, "memory.stat", "anon " + (used << 20) + "\ninactive_file 0\n");
+    }
+
+    void setLimits(int newCpuMillis, int newMebibytes) {
+        cpuMillis = newCpuMillis;
+        mebibytes = newMebibytes;
+    }
+
+    /** A limit of 0 is none. */
+    public void resize(int newCpuMillis, int newMebibytes) {
+        setLimits(newCpuMillis, newMebibytes);
+        writeLimits();
+        pod.resized();
+    }
+
+    private void writeLimits() {
+        writeLimits(path(), cpuMillis, mebibytes);
+        writeLimits(podPath(pod.number), pod.limit(TestContainer::cpuMillis), pod.limit(TestContainer::mebibytes));
+    }
+
+    private void writeLimits(String cgroup, int cpu, long memory) {
+        node.write(cgroup, "cpu.max", (cpu == 0 ? "max" : 100 * cpu) + " 100000\n");
+        node.write(cgroup, "memory.max", (memory == 0 ? "max" : memory << 20) + "\n");
+    }
+
+    /** Uses up the quota of the next periods, with as few threads as that takes. */
+    public void throttle(int nextPeriods) {
+        busyPeriods = nextPeriods;
+    }
+
+    void work() {
+        int busy = Math.min(10, busyPeriods);
+        if (busy > 0) {
+            busyPeriods -= busy;
+            periods += busy;
+            usedMicros += 100L * cpuMillis * busy;
+            throttledMicros += 100L * (1_000 - cpuMillis % 1_000) * busy;
+            node.write(path(), "cpu.stat", PlainNode.cpuStat(usedMicros, periods, periods, throttledMicros));
+        }
+    }
+
+    /** Counts an OOM kill at its limit, which it survives unless the test ends it. */
+    public void killProcess() {
+        node.count(path(), PlainNode.Event.OOM, 1);
+        node.count(path(), PlainNode.Event.OOM_KILL, 1);
+    }
+
+    public void oomKill() {
+        killProcess();
+        restart(137, "OOMKilled");
+    }
+
+    /** Ends this instance and starts the next one. */
+    public void restart(int code, String reason) {
+        node.remove(path());
+        end(code, reason);
+        lastState = state;
+        restarts++;
+        start(node.clock.instant());
+        pod.show();
+    }
+
+    void end(int code, String reason) {
+        state = "terminated: {exitCode: %d, reason: %s, startedAt: '%s', finishedAt: '%s', containerID: 'c://%s'}"
+                .formatted(code, reason, startedAt, node.clock.instant(), id(instance));
+    }
+
+    private String resources() {
+        return "resources: {requests: {memory: %dMi}, limits: {%s %s}}"
+                .formatted(
+                        name.equals("main") ? 64 : 16,
+                        cpuMillis == 0 ? "" : "cpu: " + cpuMillis + "m,",
+                        mebibytes == 0 ? "" : "memory: " + mebibytes + "Mi");
+    }
+
+    String spec() {
+        return "{name: %s, %s %s}".formatted(name, hasProbe ? "livenessProbe: {}," : "", resources());
+    }
+
+    String status() {
+        return "{name: %s, %s, ready: %b, restartCount: %d, containerID: '%s', state: {%s}, lastState: {%s}}"
+                .formatted(
+                        name,
+                        resources(),
+                        instance > 0,
+                        restarts,
+                        instance > 0 ? "c://" + id(instance) : "",
+                        state,
+                        lastState);
+    }
+}

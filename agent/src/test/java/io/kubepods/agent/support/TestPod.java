@@ -1,0 +1,189 @@
+package io.kubepods.agent.support;
+
+import static io.kubepods.PlainNode.podPath;
+import static io.kubepods.PlainNode.uid;
+
+import io.kubepods.agent.kubernetes.pods.ApiPods;
+import io.kubepods.model.kubelet.Pod;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A pod on an {@link AlertNode}. Its container main has limits of 200m and 256Mi, and the methods about a container mean that one. */
+public final class TestPod {
+    public final String namespace;
+    public final String name;
+    public final List<TestContainer> containers = new ArrayList<>();
+    public final TestContainer main;
+    final int number;
+
+    private final AlertNode host;
+    private final String kind;
+    private final Instant createdAt;
+    private final Map<String, String> annotations = new TreeMap<>();
+    private int generation = 1;
+    private String phase;
+
+    TestPod(AlertNode host, String namespace, String name, String kind) {
+        this.host = host;
+        this.namespace = namespace;
+        this.name = name;
+        this.kind = kind;
+        number = host.nextId();
+        createdAt = host.node.clock.instant();
+        phase = "phase: Pending, conditions: [{type: Ready, status: 'False', lastTransitionTime: '" + createdAt + "'}]";
+        main = new TestContainer(host, this, "main", 200, 256);
+        containers.add(main);
+    }
+
+    /** Adds the container proxy, with limits of 100m and 60Mi. */
+    TestPod withSidecar() {
+        containers.add(new TestContainer(host, this, "proxy", 100, 60));
+        return this;
+    }
+
+    public TestContainer sidecar() {
+        return containers.get(1);
+    }
+
+    /** Its containers look as if they had been running for an hour. */
+    public TestPod start() {
+        return start(createdAt.minusSeconds(3_600));
+    }
+
+    private TestPod start(Instant time) {
+        host.running.add(this);
+        phase = "phase: Running";
+        containers.forEach(each -> each.start(time));
+        return show();
+    }
+
+    /** Replaces it by a pod of the same name, as a StatefulSet does. A limit of 0 is none. */
+    public TestPod replace(int cpuMillis, int mebibytes) {
+        delete();
+        TestPod next = new TestPod(host, namespace, name, kind);
+        next.annotations.putAll(annotations);
+        if (containers.size() > 1) {
+            next.withSidecar()
+                    .sidecar()
+                    .setLimits(sidecar().cpuMillis(), sidecar().mebibytes());
+        }
+        next.main.setLimits(cpuMillis, mebibytes);
+        return next.start(next.createdAt);
+    }
+
+    public void use(long mebibytes) {
+        main.use(mebibytes);
+    }
+
+    public void resize(int cpuMillis, int mebibytes) {
+        main.resize(cpuMillis, mebibytes);
+    }
+
+    public void throttle(int periods) {
+        main.throttle(periods);
+    }
+
+    public TestPod killProcess() {
+        main.killProcess();
+        return this;
+    }
+
+    public void oomKill() {
+        main.oomKill();
+    }
+
+    public void restart(int code, String reason) {
+        main.restart(code, reason);
+    }
+
+    public void addLivenessProbe() {
+        main.hasProbe = true;
+        show();
+    }
+
+    public void accept(String problems) {
+        annotate("kubepods-exporter/accept", problems);
+    }
+
+    public void annotate(String key, String value) {
+        annotations.put(key, value);
+        show();
+    }
+
+    /** Ends the containers and the pod. */
+    public void fail(int code, String reason) {
+        end("phase: Failed", code, reason);
+    }
+
+    public void succeed() {
+        end("phase: Succeeded", 0, "Completed");
+    }
+
+    public void evict() {
+        end("phase: Failed, reason: Evicted, message: 'The node was low on resource: memory.'", 137, "Error");
+    }
+
+    private void end(String lastPhase, int code, String reason) {
+        host.running.remove(this);
+        host.node.remove(podPath(number));
+        phase = lastPhase;
+        containers.forEach(each -> each.end(code, reason));
+        show();
+    }
+
+    public void delete() {
+        if (host.running.remove(this)) {
+            host.node.remove(podPath(number));
+        }
+        host.remove(read("deletionTimestamp: '" + host.node.clock.instant() + "',"));
+    }
+
+    void work() {
+        containers.forEach(TestContainer::work);
+    }
+
+    void resized() {
+        generation++;
+        show();
+    }
+
+    /** The pod's cgroup has the sum of its containers' limits, or 0 if one has none. */
+    int limit(ToIntFunction<TestContainer> ofContainer) {
+        return containers.stream().mapToInt(ofContainer).allMatch(each -> each > 0)
+                ? containers.stream().mapToInt(ofContainer).sum()
+                : 0;
+    }
+
+    TestPod show() {
+        host.put(read(""));
+        return this;
+    }
+
+    private Pod read(String metadata) {
+        boolean isJob = kind.equals("Job");
+        return ApiPods.read("""
+                {metadata: {namespace: %s, name: %s, uid: %s, %s generation: %d, annotations: %s,
+                   ownerReferences: [{apiVersion: %s/v1, kind: %s, name: %s, controller: true}]},
+                 spec: {restartPolicy: %s, containers: %s},
+                 status: {%s, startTime: '%s', containerStatuses: %s}}""".formatted(
+                        namespace,
+                        name,
+                        uid(number),
+                        metadata,
+                        generation,
+                        JsonMapper.shared().writeValueAsString(annotations),
+                        isJob ? "batch" : "apps",
+                        kind,
+                        name.replaceFirst("-\\w+$", ""),
+                        isJob ? "Never" : "Always",
+                        containers.stream().map(TestContainer::spec).toList(),
+                        phase,
+                        createdAt,
+                        containers.stream().map(TestContainer::status).toList()));
+    }
+}

@@ -1,0 +1,30 @@
+package io.kubepods.alert;
+
+import io.kubepods.diagnosis.Alert;
+
+/**
+ * Harms with equal keys are one alert, even if the check that finds them changes.
+ *
+ * @param detail the cause of a node's OOM, or the problem of an alert that several problems share; otherwise ""
+ */
+record AlertKey(Alert alert, String namespace, String pod, String container, String detail) {
+    static AlertKey of(Harm harm) {
+        Alert alert = harm.trigger().alert();
+        AlertLabels labels = harm.labels();
+        String detail = switch (alert) {
+            case PROBLEM, AGENT_IMPAIRED -> labels.problem();
+            case NODE_OOM -> labels.cause();
+            default -> "";
+        };
+        return new AlertKey(alert, labels.namespace(), labels.pod(), labels.container(), detail);
+    }
+
+    /** Equal for this alert about any container of the pod. */
+    AlertKey ofPod() {
+        return new AlertKey(alert, namespace, pod, "", detail);
+    }
+
+    boolean hasSamePod(AlertKey other) {
+        return pod.equals(other.pod) && namespace.equals(other.namespace);
+    }
+}

@@ -1,0 +1,213 @@
+package io.kubepods.alert;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.Course;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The alert about a problem that lasts, such as throttling.
+ *
+ * <pre>
+ *  PAUSED ◀──── absent ──── PENDING ── has lasted ──▶ FIRING ──── absent ────▶ HOLDING
+ *   │  ▲  ───── present ──▶                                  ◀─── present ────    │
+ *   │  └─────────────────── absent for twice its longest gap ─────────────────────┘
+ *   ▼
+ *  OVER: after a pause of 15 minutes. From any state if the pod ends, gets other limits, or accepts the problem.
+ * </pre>
+ */
+final class LastingAlert implements AlertMachine {
+    enum State {
+        PENDING,
+        PAUSED,
+        FIRING,
+        HOLDING,
+        OVER
+    }
+
+    /** A problem near its threshold comes and goes. */
+    private static final Duration LEAST_HOLD = Duration.ofMinutes(3);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(15);
+
+    /** Nothing is known about a longer time between two scrapes. */
+    private static final Duration LONGEST_STEP = Duration.ofMinutes(5);
+
+    private final AlertKey key;
+    private final String podUid;
+    private State state = State.PAUSED;
+    private SpecLimits limits = SpecLimits.NONE;
+    private Recurrence times;
+    private Instant closesAt;
+    private double value;
+
+    /** Those with which it has last opened. */
+    private @Nullable AlertLabels labels;
+
+    /** The latest one that this agent has seen. */
+    private Harm.@Nullable Lasting harm;
+
+    LastingAlert(AlertKey key, String podUid, Instant now) {
+        this.key = key;
+        this.podUid = podUid;
+        times = Recurrence.first(now);
+        closesAt = now;
+    }
+
+    /** @param found null if the problem is absent now */
+    void update(Harm.@Nullable Lasting found, PodStatus pod, Instant now) {
+        if (times.last().isAfter(now)) { // the clock was set back
+            closesAt = closesAt.plus(times.until(now));
+            times = times.notAfter(now);
+        }
+        if (pod.hasEnded() || pod.hasOtherLimits(limits) || (labels != null && pod.accepts(labels.problem()))) {
+            state = State.OVER;
+        } else if (pod.isUnknown()) {
+            state = isOpen() ? state : State.PAUSED;
+        } else if (found != null && (found.course().isNews() || isOpen())) {
+            onPresent(found, now);
+        } else {
+            onAbsent(now);
+        }
+    }
+
+    private void onPresent(Harm.Lasting found, Instant now) {
+        Duration step = harm == null ? Duration.ZERO : times.until(now);
+        times = state == State.PENDING || state == State.FIRING
+                ? times.next(now, Recurrence.min(step, LONGEST_STEP), Duration.ZERO)
+                : times.next(now, Duration.ZERO, step);
+        state = isOpen() ? State.FIRING : State.PENDING;
+        limits = isOpen() ? limits : found.limits();
+        harm = found;
+        value = requireNonNullElse(found.course().seconds(), 1.0);
+        closesAt = times.goneAt(LEAST_HOLD);
+    }
+
+    private void onAbsent(Instant now) {
+        if (isOpen() && closesAt.isAfter(now)) {
+            state = State.HOLDING;
+            return;
+        }
+        if (isOpen()) {
+            times = new Recurrence(times.last(), Duration.ZERO, times.longestGap());
+        }
+        state = times.until(now).compareTo(LONGEST_PAUSE) > 0 ? State.OVER : State.PAUSED;
+    }
+
+    State state() {
+        return state;
+    }
+
+    String podUid() {
+        return podUid;
+    }
+
+    @Override
+    public AlertKey key() {
+        return key;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return state == State.FIRING || state == State.HOLDING;
+    }
+
+    @Override
+    public boolean isDue() {
+        return state == State.PENDING
+                && lasted().compareTo(requireNonNull(harm).trigger().duration()) >= 0;
+    }
+
+    private Course course() {
+        return harm == null ? Course.UNKNOWN : harm.course();
+    }
+
+    private Duration lasted() {
+        return requireNonNullElse(course().lasted(), times.lasted());
+    }
+
+    @Override
+    public int severity() {
+        return harm == null ? 0 : harm.severity();
+    }
+
+    @Override
+    public void open() {
+        labels = requireNonNull(harm).labels();
+        state = State.FIRING;
+    }
+
+    /** One alert is enough while several containers of a pod have the same problem. */
+    @Override
+    public boolean isExplainedBy(AlertMachine other) {
+        if (!key.hasSamePod(other.key())) {
+            return false;
+        }
+        return other.key().alert().explains(key.alert())
+                || (other instanceof LastingAlert sibling
+                        && sibling.state == State.FIRING
+                        && sibling.key.ofPod().equals(key.ofPod()));
+    }
+
+    /** It stays pending, and opens if the problem outlasts the other alert. */
+    @Override
+    public void suppress() {}
+
+    @Override
+    public OpenAlert series() {
+        return new OpenAlert(requireNonNull(labels), value);
+    }
+
+    @Override
+    public @Nullable AlertStatus status() {
+        Instant last = times.last().minus(course().quietFor());
+        if (isOpen()) {
+            return new AlertStatus(key.alert(), requireNonNull(labels), false, value, last, lasted(), null);
+        }
+        return harm == null || state != State.PENDING
+                ? null
+                : new AlertStatus(key.alert(), harm.labels(), false, value, last, lasted(), harm.trigger());
+    }
+
+    @Override
+    public SavedAlert save() {
+        // An older agent would close an alert whose limits have a container, but no resource.
+        SpecLimits saved = isOpen() && limits.resource().isEmpty() ? SpecLimits.NONE : limits;
+        return new SavedAlert(
+                new SavedAlert.Key(key.alert().label(), key.namespace(), key.pod(), key.detail(), false),
+                podUid,
+                saved,
+                times.last(),
+                closesAt,
+                times.lasted().toSeconds(),
+                times.longestGap().toSeconds(),
+                value,
+                isOpen() ? labels : null,
+                null);
+    }
+
+    /** An open alert stays open until the new agent has had the time to find the problem. */
+    static LastingAlert restore(SavedAlert saved, Alert alert, Instant now) {
+        AlertLabels labels = saved.labels();
+        String container = labels == null ? saved.limits().container() : labels.container();
+        AlertKey key = new AlertKey(
+                alert,
+                saved.key().namespace(),
+                saved.key().pod(),
+                container,
+                saved.key().detail());
+        LastingAlert restored = new LastingAlert(key, saved.podUid(), now);
+        restored.state = labels == null ? State.PAUSED : State.HOLDING;
+        restored.labels = labels;
+        restored.limits = saved.limits();
+        restored.times = saved.recurrence();
+        restored.value = saved.value();
+        boolean isRecent = saved.closesAt().plus(LONGEST_PAUSE).isAfter(now);
+        restored.closesAt = isRecent ? now.plus(alert.rediscovery()) : saved.closesAt();
+        return restored;
+    }
+}

@@ -1,0 +1,279 @@
+package io.kubepods.alert;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.Trigger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The alert about the terminations of one container, or about the OOM kills of the node. It counts each termination once, by its id.
+ *
+ * <pre>
+ *  IDLE ── a termination ──▶ PENDING ── enough of them ──▶ UNSCRAPED ──── a scrape ────▶ FIRING ── pod deleted, or over ──▶ ENDING
+ *   ▲                           │                                    ◀── a termination ──  │                                  │
+ *   └──── none for twice the longest gap, and at least for ten minutes ────────────────────┴────────── after two minutes ─────┘
+ *
+ *  From any state to IDLE if the pod gets other limits, or accepts the problem.
+ * </pre>
+ */
+final class TerminationAlert implements AlertMachine {
+    /** The names are stored in the state file. */
+    enum State {
+        IDLE,
+        PENDING,
+        UNSCRAPED,
+        FIRING,
+        ENDING
+    }
+
+    /** An open alert stays at least this long after a scrape has first seen it, so that a second Prometheus sees it too. */
+    private static final Duration GRACE = Duration.ofMinutes(2);
+
+    /** After a longer pause, an alert that is not open counts from zero. */
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
+
+    private final TerminationTally tally;
+    private AlertKey key;
+    private String podUid = "";
+    private State state = State.IDLE;
+    private SpecLimits limits = SpecLimits.NONE;
+    private Instant closesAt = Instant.EPOCH;
+
+    /** Those with which it has last opened. */
+    private @Nullable AlertLabels labels;
+
+    /** The newest termination, if it may open the alert now. */
+    private Harm.@Nullable Ended candidate;
+
+    TerminationAlert(AlertKey key) {
+        this(key, new TerminationTally());
+    }
+
+    private TerminationAlert(AlertKey key, TerminationTally tally) {
+        this.key = key;
+        this.tally = tally;
+    }
+
+    /** True if the harm can be of this alert's container, although one of the two lacks the container's name. */
+    boolean mayInclude(Harm.Ended harm) {
+        String limit = labels == null ? limits.text(false) : labels.limit();
+        return (key.container().isEmpty() || harm.labels().container().isEmpty())
+                && !areDifferent(limit, harm.labels().limit());
+    }
+
+    private static boolean areDifferent(String limit, String other) {
+        return !limit.isEmpty() && !other.isEmpty() && !limit.equals(other);
+    }
+
+    TerminationTally tally() {
+        return tally;
+    }
+
+    /** Call for each of its harms before {@link #update}. A container may get its name late, and a new pod may have the name of the old one. */
+    void follow(Harm.Ended harm) {
+        key = key.container().isEmpty() ? AlertKey.of(harm) : key;
+        podUid = harm.podUid();
+    }
+
+    /**
+     * @param harms the oldest first, including those that it has already counted
+     * @param since an earlier termination counts, but opens no alert
+     */
+    void update(List<Harm.Ended> harms, PodStatus pod, Instant since, Instant now) {
+        candidate = null;
+        closesAt = closesAt.minus(tally.moveBefore(now));
+        if (pod.isUnknown()) {
+            closesAt = Recurrence.max(closesAt, now.plus(GRACE));
+            return;
+        }
+        // Records that are still kept, but are no harms, are accepted, cured, or an hour old.
+        if (pod.hasOtherLimits(limits) || (harms.isEmpty() && tally.hasRecords())) {
+            reset();
+        }
+        boolean isOngoing = !pod.isDeleted() && harms.stream().anyMatch(harm -> harm.severity() > 0);
+        boolean hasNews = false;
+        for (Harm.Ended harm : harms) {
+            if (!harm.time().isAfter(now) && tally.isNew(harm)) {
+                count(harm);
+                hasNews |= !harm.time().isBefore(since);
+            }
+        }
+        if (hasNews) {
+            state = isOpen() ? State.UNSCRAPED : State.PENDING;
+            closesAt = tally.goneAt();
+        } else {
+            age(isOngoing, now);
+        }
+        if (state == State.PENDING && !harms.isEmpty()) {
+            propose(harms.get(harms.size() - 1), isOngoing, now);
+        }
+    }
+
+    private void count(Harm.Ended harm) {
+        boolean isAtOtherLimit = isOpen()
+                && !harm.limits().resource().isEmpty()
+                && series().labels().cause().equals(harm.labels().cause())
+                && areDifferent(series().labels().limit(), harm.labels().limit());
+        if (isAtOtherLimit || (!isOpen() && tally.times().until(harm.time()).compareTo(LONGEST_PAUSE) > 0)) {
+            reset();
+        }
+        limits = isOpen() ? limits : harm.limits();
+        tally.add(harm);
+    }
+
+    private void reset() {
+        state = State.IDLE;
+        limits = SpecLimits.NONE;
+        tally.startAgain();
+    }
+
+    private void age(boolean isOngoing, Instant now) {
+        if (state == State.FIRING && !isOngoing) {
+            state = State.ENDING;
+            closesAt = Recurrence.min(closesAt, now.plus(GRACE));
+        } else if (state == State.ENDING && isOngoing) { // a new pod has its name and its limits
+            state = State.FIRING;
+            closesAt = tally.goneAt();
+        }
+        if (state == State.UNSCRAPED ? tally.isOld(now) : !closesAt.isAfter(now)) {
+            state = State.IDLE;
+        }
+    }
+
+    /** A single termination is news whatever has happened since. A loop is news only while it goes on. */
+    private void propose(Harm.Ended newest, boolean isOngoing, Instant now) {
+        Trigger trigger = newest.trigger();
+        boolean goesOn = isOngoing && closesAt.isAfter(now) && newest.severity() >= trigger.leastSeverity();
+        candidate = trigger.terminations() == 1 || goesOn ? newest : null;
+    }
+
+    /** Returns true if this scrape is the first to see a termination. */
+    boolean scraped(Instant now) {
+        if (state != State.UNSCRAPED) {
+            return false;
+        }
+        state = State.FIRING;
+        closesAt = Recurrence.max(closesAt, now.plus(GRACE));
+        return true;
+    }
+
+    /** It must remember its terminations as long as they can be harms, or they would open a second alert. */
+    boolean canBeForgotten(Instant now) {
+        return !isOpen() && (tally.isOld(now) || (state == State.IDLE && tally.hasForgottenAll()));
+    }
+
+    State state() {
+        return state;
+    }
+
+    String podUid() {
+        return podUid;
+    }
+
+    @Override
+    public AlertKey key() {
+        return key;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return state != State.IDLE && state != State.PENDING;
+    }
+
+    @Override
+    public boolean isDue() {
+        return state == State.PENDING && candidate != null && tally.meets(candidate.trigger());
+    }
+
+    @Override
+    public int severity() {
+        return candidate == null ? 0 : candidate.severity();
+    }
+
+    @Override
+    public void open() {
+        labels = requireNonNull(candidate).labels();
+        state = State.UNSCRAPED;
+    }
+
+    /** The terminations of one container do not explain those of another. */
+    @Override
+    public boolean isExplainedBy(AlertMachine other) {
+        return other.key().alert().explains(key.alert())
+                && key.hasSamePod(other.key())
+                && (other instanceof LastingAlert
+                        || key.container().equals(other.key().container()));
+    }
+
+    /** The other alert has reported these terminations, so only a new one can open this alert. */
+    @Override
+    public void suppress() {
+        state = State.IDLE;
+    }
+
+    @Override
+    public OpenAlert series() {
+        return new OpenAlert(requireNonNull(labels), tally.count());
+    }
+
+    @Override
+    public @Nullable AlertStatus status() {
+        Recurrence times = tally.times();
+        if (isOpen()) {
+            return new AlertStatus(
+                    key.alert(), requireNonNull(labels), true, tally.count(), times.last(), times.lasted(), null);
+        }
+        return candidate == null || state != State.PENDING
+                ? null
+                : new AlertStatus(
+                        key.alert(),
+                        candidate.labels(),
+                        true,
+                        tally.count(),
+                        times.last(),
+                        times.lasted(),
+                        candidate.trigger());
+    }
+
+    @Override
+    public SavedAlert save() {
+        String detail = key.pod().isEmpty() ? key.detail() : key.container();
+        Recurrence times = tally.times();
+        return new SavedAlert(
+                new SavedAlert.Key(key.alert().label(), key.namespace(), key.pod(), detail, true),
+                podUid,
+                limits,
+                times.last(),
+                state == State.IDLE ? Instant.EPOCH : closesAt,
+                times.lasted().toSeconds(),
+                times.longestGap().toSeconds(),
+                tally.count(),
+                isOpen() ? labels : null,
+                tally.save(state.name()));
+    }
+
+    static TerminationAlert restore(SavedAlert saved, Alert alert) {
+        SavedAlert.Key key = saved.key();
+        TerminationAlert restored = new TerminationAlert(
+                key.pod().isEmpty()
+                        ? new AlertKey(alert, "", "", "", key.detail())
+                        : new AlertKey(alert, key.namespace(), key.pod(), key.detail(), ""),
+                TerminationTally.restore(saved));
+        SavedAlert.Counted counted = saved.counted();
+        String state = counted == null ? "" : counted.state();
+        if (saved.labels() != null) {
+            restored.state = state.equals(State.UNSCRAPED.name()) ? State.UNSCRAPED : State.FIRING;
+        } else if (state.equals(State.PENDING.name())) {
+            restored.state = State.PENDING;
+        }
+        restored.podUid = saved.podUid();
+        restored.labels = saved.labels();
+        restored.limits = saved.limits();
+        restored.closesAt = saved.closesAt();
+        return restored;
+    }
+}

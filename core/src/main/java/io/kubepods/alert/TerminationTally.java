@@ -1,0 +1,108 @@
+package io.kubepods.alert;
+
+import io.kubepods.diagnosis.EndProblems;
+import io.kubepods.diagnosis.Trigger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the terminations of one alert. The count continues when the log drops their records. */
+final class TerminationTally {
+    /** Of the counted terminations that still have a record. */
+    private final Set<Long> ids = new TreeSet<>();
+
+    /** An older agent has counted the terminations up to this time, and has saved no ids. */
+    private Instant inheritedUntil = Instant.MIN;
+
+    private Recurrence times = Recurrence.first(Instant.EPOCH);
+    private int count;
+
+    /** Workers that are killed together are one round. */
+    private int rounds;
+
+    boolean has(Harm.Ended harm) {
+        return ids.contains(harm.id());
+    }
+
+    /** Returns true only at the first call for a termination. */
+    boolean isNew(Harm.Ended harm) {
+        return ids.add(harm.id()) && harm.time().isAfter(inheritedUntil);
+    }
+
+    void add(Harm.Ended harm) {
+        Instant last = Recurrence.max(times.last(), harm.time());
+        Duration gap = times.until(last);
+        boolean isNewRound = count == 0 || times.until(harm.time()).abs().compareTo(EndProblems.TOGETHER) >= 0;
+        times = count == 0 ? Recurrence.first(last) : times.next(last, gap, gap);
+        rounds += isNewRound ? 1 : 0;
+        count++;
+    }
+
+    void startAgain() {
+        count = 0;
+        rounds = 0;
+    }
+
+    void keepOnly(Set<Long> recorded) {
+        ids.retainAll(recorded);
+    }
+
+    boolean hasRecords() {
+        return !ids.isEmpty();
+    }
+
+    boolean hasForgottenAll() {
+        return ids.isEmpty() && inheritedUntil.equals(Instant.MIN);
+    }
+
+    /** For a clock that was set back. Returns by how much the last termination was moved. */
+    Duration moveBefore(Instant now) {
+        Instant last = times.last();
+        times = times.notAfter(now);
+        inheritedUntil = Recurrence.min(inheritedUntil, now);
+        return times.until(last);
+    }
+
+    int count() {
+        return count;
+    }
+
+    Recurrence times() {
+        return times;
+    }
+
+    boolean meets(Trigger trigger) {
+        return rounds >= trigger.terminations() && times.lasted().compareTo(trigger.duration()) >= 0;
+    }
+
+    Instant goneAt() {
+        return times.goneAt(EndProblems.JUST_NOW);
+    }
+
+    boolean isOld(Instant now) {
+        return !OpenAlerts.isRecent(times.last(), now);
+    }
+
+    SavedAlert.@Nullable Counted save(String state) {
+        boolean lacksIds = ids.isEmpty() && !inheritedUntil.equals(Instant.MIN);
+        return lacksIds ? null : new SavedAlert.Counted(List.copyOf(ids), times.last(), rounds, state);
+    }
+
+    static TerminationTally restore(SavedAlert saved) {
+        TerminationTally tally = new TerminationTally();
+        tally.times = saved.recurrence();
+        tally.count = (int) saved.value();
+        SavedAlert.Counted counted = saved.counted();
+        if (counted != null && counted.until().equals(saved.last())) {
+            tally.ids.addAll(counted.ids());
+            tally.rounds = counted.rounds();
+        } else {
+            tally.inheritedUntil = saved.last();
+            tally.rounds = tally.count;
+        }
+        return tally;
+    }
+}

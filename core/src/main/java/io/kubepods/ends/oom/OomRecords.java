@@ -1,0 +1,19 @@
+package io.kubepods.ends.oom;
+
+import io.kubepods.model.Gaps;
+import java.util.List;
+
+/** Keeps the incidents that the ledger has counted. */
+public interface OomRecords {
+    /** The incident may lack its names. */
+    void add(OomIncident incident);
+
+    /** The newest first. */
+    List<OomIncident> incidents();
+
+    /** Says whose incidents were dropped because there were too many. */
+    Gaps gaps();
+
+    /** Adds those that have no record yet. None of them is reported again. */
+    void restore(List<OomIncident> saved, long nanos);
+}

@@ -1,0 +1,161 @@
+package io.kubepods.ends.termination;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.oom.OomRecords;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.history.Timeline;
+import io.kubepods.model.Gaps;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Resize;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Makes the one record of each OOM kill that the ledger counts, and adds its names when the API has them. */
+final class KillRecords implements OomRecords {
+    /** The time in which the API may name the pod and the container, or a status may show the kill. */
+    private static final long NAMING_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final PodSource pods;
+    private final Observations observations;
+    private final TerminationLog log;
+    private final Recorder recorder;
+
+    /** Those that the ledger has counted earlier in this tick. */
+    private final List<OomIncident> counted = new ArrayList<>();
+
+    /** Since when each record has waited for its names, by its id. */
+    private Map<Long, Long> waitingSince = Map.of();
+
+    private long podsGeneration = -1;
+
+    KillRecords(PodSource pods, Observations observations, TerminationLog log, Recorder recorder) {
+        this.pods = pods;
+        this.observations = observations;
+        this.log = log;
+        this.recorder = recorder;
+    }
+
+    @Override
+    public void add(OomIncident incident) {
+        counted.add(incident);
+    }
+
+    @Override
+    public List<OomIncident> incidents() {
+        return log.incidents();
+    }
+
+    @Override
+    public Gaps gaps() {
+        return log.gapsOfKills();
+    }
+
+    void tick(long now) {
+        if (counted.isEmpty() && waitingSince.isEmpty() && podsGeneration == pods.generation()) {
+            return;
+        }
+        podsGeneration = pods.generation();
+        counted.forEach(this::record);
+        counted.clear();
+        log.kills().forEach(this::addNames);
+        settleOverdue(now);
+    }
+
+    private void record(OomIncident oom) {
+        observations.addPeak(oom);
+        Termination end = Termination.of(oom).toBuilder()
+                .kill(KillState.WAITING_FOR_NAMES)
+                .shortage(observations.shortage(oom))
+                .build();
+        recorder.record(described(end, named(oom)));
+    }
+
+    private void addNames(Termination end) {
+        OomIncident oom = requireNonNull(end.oom());
+        OomIncident named = oom.hasName() || end.hasExit() ? oom : named(oom);
+        if (!named.equals(oom)) {
+            recorder.record(described(end, named));
+        }
+    }
+
+    private OomIncident named(OomIncident oom) {
+        Pod pod = pods.find(oom.podUid());
+        return pod == null ? oom : completed(oom, pod, oom.named(pod).container());
+    }
+
+    /** Adds the names. The spec also has the limit of a container that no agent has read, unless the pod was resized. */
+    static OomIncident completed(OomIncident oom, Pod pod, String container) {
+        PodSpec spec = pod.info().spec();
+        long limit = spec.container(container).limits().memoryBytes();
+        boolean lacksLimit = oom.cause() == OomCause.CONTAINER_LIMIT && !Value.isNumber(oom.limitBytes());
+        return (lacksLimit && limit > 0 && spec.resize() == Resize.NONE ? oom.withLimit(limit) : oom).named(pod);
+    }
+
+    private Termination.Builder described(Termination end, OomIncident oom) {
+        String uid = oom.podUid();
+        List<EndedContainer> killed = oom.container().isEmpty()
+                ? List.of()
+                : List.of(observations
+                        .ended(uid, oom.containerId(), oom.container(), null, oom.time(), false)
+                        .build());
+        List<Timeline> history = observations.timelines(uid, killed, oom.time());
+        return end.toBuilder()
+                .pod(oom.namespace(), oom.pod(), uid)
+                .containers(killed)
+                .oom(oom)
+                .history(history.isEmpty() ? end.history() : history)
+                .kill(oom.hasName() && !killed.isEmpty() ? KillState.SETTLED : end.kill());
+    }
+
+    private void settleOverdue(long now) {
+        Map<Long, Long> stillWaiting = new HashMap<>();
+        for (Termination end : log.kills()) {
+            if (end.isSettled()) {
+                continue;
+            }
+            long id = requireNonNull(end.id());
+            long since = waitingSince.getOrDefault(id, now);
+            if (now - since < NAMING_NANOS) {
+                stillWaiting.put(id, since);
+            } else {
+                recorder.record(end.toBuilder().kill(KillState.SETTLED));
+            }
+        }
+        waitingSince = stillWaiting;
+    }
+
+    /** Older agents have saved incidents and terminations without a link, so each incident takes one termination that has the same facts. */
+    @Override
+    public void restore(List<OomIncident> saved, long nanos) {
+        List<OomIncident> unpaired = new ArrayList<>(saved);
+        log.updateAll(end -> end.isCountedKill() ? paired(end, unpaired) : end);
+        log.updateAll(end -> end.isCountedKill() ? end : paired(end, unpaired));
+        Collections.reverse(unpaired);
+        unpaired.forEach(oom -> log.addOlderKill(
+                Termination.of(oom).toBuilder().kill(KillState.SETTLED).build(), nanos));
+    }
+
+    private static Termination paired(Termination end, List<OomIncident> unpaired) {
+        OomIncident own = end.cause() == TerminationCause.OOM ? end.oom() : null;
+        for (int i = 0; own != null && i < unpaired.size(); i++) {
+            OomIncident oom = unpaired.get(i);
+            if (oom.time().equals(own.time())
+                    && oom.podUid().equals(own.podUid())
+                    && oom.containerId().equals(own.containerId())) {
+                unpaired.remove(i);
+                KillState state = end.kill() == null || end.hasExit() ? KillState.SETTLED : end.kill();
+                return end.toBuilder().oom(oom).kill(state).build();
+            }
+        }
+        return end;
+    }
+}

@@ -1,0 +1,40 @@
+package io.kubepods.report;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open alert, or the reason why a warning has none.
+ *
+ * @param alert the label {@code alert} of {@code kubepods_alert}; null for a problem that never alerts
+ * @param name that of the rule, such as KubepodsOom
+ * @param state {@link #OPEN}, {@link #PENDING} or {@link #NONE}
+ * @param namespace null for the node, like {@code pod}
+ * @param limit as in the alert's labels, like {@code setting} and {@code recommended}
+ * @param last when the harm last happened
+ */
+public record AlertReport(
+        @Nullable String alert,
+        @Nullable String name,
+        String state,
+        @Nullable String namespace,
+        @Nullable String pod,
+        @Nullable String container,
+        @Nullable String problem,
+        @Nullable String limit,
+        @Nullable String setting,
+        @Nullable String recommended,
+        @Nullable Instant last,
+        String sentence)
+        implements PodName {
+    public static final String OPEN = "open";
+
+    /** It opens if the problem goes on. */
+    public static final String PENDING = "pending";
+
+    public static final String NONE = "none";
+
+    public boolean isOpen() {
+        return OPEN.equals(state);
+    }
+}

@@ -1,0 +1,189 @@
+package io.kubepods.report.reporter;
+
+import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.HumanUnits.duration;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.kubepods.alert.AlertLabels;
+import io.kubepods.alert.AlertStatus;
+import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.Catalogue;
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trigger;
+import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.measure.Known;
+import io.kubepods.report.AlertReport;
+import io.kubepods.report.PodReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the {@link AlertReport}s. */
+public record AlertReporter(List<AlertStatus> all, Instant now) {
+    /** The open alerts of the node and its pods. */
+    public List<AlertReport> open() {
+        return all.stream().filter(AlertReporter::isOpen).map(this::open).toList();
+    }
+
+    /**
+     * The pod's open alerts, and then the reason for each warning that has none.
+     *
+     * @param only the name of a container; null for all
+     */
+    public List<AlertReport> of(PodReport pod, @Nullable String only) {
+        List<AlertStatus> own = all.stream()
+                .filter(each -> each.labels().namespace().equals(pod.namespace())
+                        && each.labels().pod().equals(pod.pod()))
+                .toList();
+        List<AlertStatus> open = own.stream().filter(AlertReporter::isOpen).toList();
+        Stream<AlertReport> missing = pod.problems().stream()
+                .filter(problem -> problem.severity() >= Problem.WARNING
+                        && open.stream().noneMatch(each -> isAbout(each, problem)))
+                .map(problem -> missing(pod, problem, own));
+        return Stream.concat(
+                        open.stream()
+                                .filter(each -> only == null || concerns(each, only))
+                                .map(this::open),
+                        missing)
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isOpen(AlertStatus status) {
+        return status.waitsFor() == null;
+    }
+
+    private static boolean concerns(AlertStatus status, @Nullable String container) {
+        return status.labels().container().isEmpty()
+                || status.labels().container().equals(container);
+    }
+
+    private static boolean isAbout(AlertStatus status, Problem problem) {
+        return concerns(status, problem.container())
+                && (status.alert() != Alert.PROBLEM || status.labels().problem().equals(problem.id()))
+                && Catalogue.triggers(problem.id()).stream().anyMatch(each -> each.alert() == status.alert());
+    }
+
+    private AlertReport open(AlertStatus status) {
+        AlertLabels labels = status.labels();
+        String limit = labels.limit().isEmpty() ? "" : ", at a limit of " + labels.limit();
+        return report(
+                status,
+                AlertReport.OPEN,
+                status.alert().ruleName() + " is open" + forContainer(labels.container()) + limit + ". "
+                        + lastTime(status));
+    }
+
+    private static String forContainer(@Nullable String name) {
+        return name == null || name.isEmpty() ? "" : " for container " + name;
+    }
+
+    private String lastTime(AlertStatus status) {
+        String ago = HumanUnits.ago(status.last(), now);
+        if (status.countsTerminations()) {
+            return status.value() > 1
+                    ? "It happened " + (long) status.value() + " times, last " + ago + "."
+                    : "It happened " + ago + ".";
+        }
+        if (status.last().plusSeconds(60).isAfter(now)) {
+            return "The problem goes on.";
+        }
+        return (status.alert() == Alert.THROTTLED ? "The last delay was about " : "The problem was last seen ") + ago
+                + ".";
+    }
+
+    private AlertReport missing(PodReport pod, Problem problem, List<AlertStatus> own) {
+        List<Trigger> triggers = Catalogue.triggers(problem.id());
+        String lead = "No alert about " + problem.id() + forContainer(problem.container());
+        Optional<Alert> covering = own.stream()
+                .filter(AlertReporter::isOpen)
+                .filter(each -> triggers.stream().anyMatch(trigger -> covers(each, trigger, problem)))
+                .map(AlertStatus::alert)
+                .findFirst();
+        Optional<AlertStatus> pending = own.stream()
+                .filter(each -> isAbout(each, problem) && each.alert() != Alert.OOM_LOOP)
+                .findFirst();
+        if (covering.isEmpty() && pending.isPresent()) {
+            AlertStatus status = pending.get();
+            String progress = status.countsTerminations()
+                    ? count((long) status.value(), "termination")
+                    : duration(status.lasted());
+            return report(
+                    status,
+                    AlertReport.PENDING,
+                    lead + " yet. " + condition(requireNonNull(status.waitsFor())) + " The agent has seen " + progress
+                            + " so far.");
+        }
+        String reason =
+                covering.map(alert -> alert.ruleName() + " covers it.").orElseGet(() -> reason(problem, triggers));
+        return new AlertReport(
+                null,
+                null,
+                AlertReport.NONE,
+                pod.namespace(),
+                pod.pod(),
+                problem.container(),
+                problem.id(),
+                null,
+                null,
+                null,
+                null,
+                lead + ". " + reason);
+    }
+
+    private static boolean covers(AlertStatus open, Trigger trigger, Problem problem) {
+        if (trigger.countsTerminations()) {
+            return open.alert().explains(trigger.alert()) && concerns(open, problem.container());
+        }
+        return open.alert().explains(trigger.alert())
+                || (open.alert() == trigger.alert() && open.alert() != Alert.PROBLEM);
+    }
+
+    private String reason(Problem problem, List<Trigger> triggers) {
+        if (triggers.isEmpty()) {
+            return "This kind of problem never alerts.";
+        }
+        Trigger trigger = problem.id().equals(OomKilled.ID) ? triggers.get(0) : triggers.get(triggers.size() - 1);
+        if (trigger.terminations() == 1) {
+            boolean isNew =
+                    requireNonNullElse(problem.time(), now).plusSeconds(60).isAfter(now);
+            return trigger.alert().ruleName()
+                    + (isNew ? " opens when the agent has its names." : " opens if it happens again.");
+        }
+        boolean isMild = !trigger.countsTerminations()
+                && (problem.severity() < trigger.leastSeverity()
+                        || !problem.course().isNews());
+        return isMild ? trigger.alert().ruleName() + " opens only if it gets worse." : condition(trigger);
+    }
+
+    private static String condition(Trigger trigger) {
+        String opens = trigger.alert().ruleName() + " opens after ";
+        if (!trigger.countsTerminations()) {
+            return opens + duration(trigger.duration()) + ".";
+        }
+        return opens
+                + count(trigger.terminations(), "termination")
+                + (trigger.duration().isZero() ? "." : " over at least " + duration(trigger.duration()) + ".");
+    }
+
+    private static AlertReport report(AlertStatus status, String state, String sentence) {
+        AlertLabels labels = status.labels();
+        return new AlertReport(
+                labels.alert(),
+                status.alert().ruleName(),
+                state,
+                Known.text(labels.namespace()),
+                Known.text(labels.pod()),
+                Known.text(labels.container()),
+                Known.text(labels.problem()),
+                Known.text(labels.limit()),
+                Known.text(labels.setting()),
+                Known.text(labels.recommended()),
+                status.last(),
+                sentence);
+    }
+}
