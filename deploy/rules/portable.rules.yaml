@@ -1,6 +1,6 @@
 # Alerts for any store that speaks PromQL. README.md describes each. The agent decides when a problem deserves a message, and exports kubepods_alert
 # for that long. The range bridges a restart of the agent, and samples that arrive late. Without honor_labels, a pod's
-# namespace is in exported_namespace, and the last alert says so.
+# namespace is in exported_namespace, and KubepodsLabelsOverridden says so.
 groups:
 - name: kubepods-exporter.portable
   rules:
@@ -145,6 +145,7 @@ groups:
       summary: Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits.
       description: >-
         All pods together, or the node itself, had no memory left ({{ $labels.cause }}).
+        {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
 
@@ -211,3 +212,37 @@ groups:
       summary: The alerts about pods are off, because the scrape of the job {{ $labels.job }} replaces their namespace.
       description: Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
+
+# Some hosted services allow only 20 rules in a group.
+- name: kubepods-exporter.portable.neighbours
+  rules:
+  - alert: KubepodsNodeCpuContention
+    expr: last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace=""}[5m])
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the CPUs of {{ or $labels.node $labels.instance }}.'
+      description: >-
+        {{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}
+        {{- if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind }} {{ $labels.culprit }} uses far more CPU than it requests.
+        If its work can wait, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}a lower CPU limit{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
+        and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods.
+        {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time. Limit it, for example with CPUQuota of systemd.
+        {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they use, or none. Set their requests.cpu higher.
+        {{- else }} The node is too full. Move pods to other nodes, or raise requests.cpu of the waiting pods.{{ end }}
+        Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+
+  - alert: KubepodsNodeMemoryStall
+    expr: last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace=""}[5m])
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the memory of {{ or $labels.node $labels.instance }}.'
+      description: >-
+        {{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}
+        {{- if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit }} holds far more memory than it requests. Look for a leak.
+        If it needs that much, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}a higher request{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
+        so that it gets a node with enough room.
+        {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
+        {{- else }} The node is too full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
+        Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall

@@ -103,3 +103,39 @@ tests:
         summary: The alerts about pods are off, because the scrape of the job j replaces their namespace.
         description: Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="node_cpu_contention", cause="workload", culprit="media/encoder", workload_kind="Deployment", container="c", setting="limits.cpu", recommended="2", node="oak"}', values: '40 stale'}
+  alert_rule_test:
+  - alertname: KubepodsNodeCpuContention
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "node_cpu_contention", cause: "workload", culprit: "media/encoder", workload_kind: "Deployment", container: "c", setting: "limits.cpu", recommended: "2", node: "oak", severity: warning}
+      exp_annotations:
+        summary: media/encoder makes pods wait for the CPUs of oak.
+        description: "40 pods wait. At those moments, the Deployment media/encoder uses far more CPU than it requests. If its work can wait, set limits.cpu: 2 for its container c, and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods. Run: kubectl kubepods explain node/oak"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="node_cpu_contention", cause="low_requests", node="oak"}', values: '1 stale'}
+  alert_rule_test:
+  - alertname: KubepodsNodeCpuContention
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "node_cpu_contention", cause: "low_requests", node: "oak", severity: warning}
+      exp_annotations:
+        summary: Pods keep waiting for the CPUs of oak.
+        description: "One pod waits. Some waiting pods request less CPU than they use, or none. Set their requests.cpu higher. Run: kubectl kubepods explain node/oak"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="node_memory_stall", cause="workload", culprit="media/encoder", workload_kind="Deployment", container="c", setting="requests.memory", recommended="3Gi", node="oak"}', values: '5 stale'}
+  alert_rule_test:
+  - alertname: KubepodsNodeMemoryStall
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "node_memory_stall", cause: "workload", culprit: "media/encoder", workload_kind: "Deployment", container: "c", setting: "requests.memory", recommended: "3Gi", node: "oak", severity: warning}
+      exp_annotations:
+        summary: media/encoder makes pods wait for the memory of oak.
+        description: "5 pods wait. The Deployment media/encoder holds far more memory than it requests. Look for a leak. If it needs that much, set requests.memory: 3Gi for its container c, so that it gets a node with enough room. Run: kubectl kubepods explain node/oak"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall

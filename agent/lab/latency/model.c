@@ -27,14 +27,14 @@
 #define SERVER POD "/server"
 #define NEIGHBOUR "/cgroup/neighbour"
 
-enum { SECONDS = 21, MAX_TASKS = 20000, MAX_SAMPLES = 1200, OTHER_THREADS = 16, NEIGHBOUR_MILLIS = 8000, NEIGHBOUR_SECONDS = 7 };
+enum { SECONDS = 21, MAX_TASKS = 20000, MAX_SAMPLES = 1201, OTHER_THREADS = 16, NEIGHBOUR_MILLIS = 8000, NEIGHBOUR_SECONDS = 7 };
 
 // The columns of a sample.
 enum { CONTAINER_STAT = 0, CONTAINER_PRESSURE = 4, POD_STAT = 6, STALLED = 10, NEIGHBOUR_USAGE, NODE_WAITING, COLUMNS };
 
 struct setup {
   const struct load *load;
-  long seed, limit_millis, burst_millis, request_millis, neighbour_ms;
+  long seed, limit_millis, burst_millis, request_millis, neighbour_ms, neighbour_limit_millis;
 };
 
 struct task {
@@ -140,7 +140,8 @@ static _Noreturn void *serve(void *from) {
 
 static _Noreturn void *keep_busy(void *of) {
   const struct setup *setup = of;
-  for (double begin = run->start;; begin += NEIGHBOUR_SECONDS) {
+  // The reads of the pressure must not keep step with the neighbour in every case.
+  for (double begin = run->start + (setup->seed + setup->neighbour_ms) % 7 / 7.0;; begin += NEIGHBOUR_SECONDS) {
     sleep_until(begin);
     while (seconds_of(CLOCK_MONOTONIC) < begin + setup->neighbour_ms / 1e3) compute(1, false);
   }
@@ -158,6 +159,7 @@ static pid_t start_server(const struct setup *setup) {
 static pid_t start_neighbour(struct setup *setup) {
   pid_t pid = fork();
   if (pid != 0) return pid;
+  write_file(NEIGHBOUR "/cpu.max", setup->neighbour_limit_millis ? "%ld" : "max", 100 * setup->neighbour_limit_millis);
   write_file(NEIGHBOUR "/cgroup.procs", "%ld", 0);
   if (setup->neighbour_ms) start_threads(2 * sysconf(_SC_NPROCESSORS_ONLN), keep_busy, setup);
   for (;;) pause();
@@ -221,17 +223,19 @@ static void read_stat(const char *path, long *into) {
   for (int i = 0; i < 4; i++) into[i] = read_number(path, "", keys[i]);
 }
 
-// Every 100 ms, until all tasks are done.
+// Every 100 ms, until all tasks are done. The kernel averages pressure at each read, so that is read once a second, as the agent does.
 static void take_samples(void) {
-  for (sample_count = 0; sample_count < MAX_SAMPLES && (sample_count <= 10 * SECONDS || run->done < run->count); sample_count++) {
+  for (sample_count = 0; sample_count < MAX_SAMPLES && (sample_count <= 10 * SECONDS || sample_count % 10 != 1 || run->done < run->count); sample_count++) {
     sleep_until(run->start + sample_count / 10.0);
     long *row = samples[sample_count];
+    if (sample_count) memcpy(row, samples[sample_count - 1], sizeof samples[0]);
     read_stat(SERVER "/cpu.stat", row + CONTAINER_STAT);
     read_stat(POD "/cpu.stat", row + POD_STAT);
-    row[CONTAINER_PRESSURE] = read_number(SERVER "/cpu.pressure", "some", "total=");
-    row[CONTAINER_PRESSURE + 1] = read_number(SERVER "/cpu.pressure", "full", "total=");
     row[STALLED] = read_number(SERVER "/cpu.stat.local", "", "throttled_usec ");
     row[NEIGHBOUR_USAGE] = read_number(NEIGHBOUR "/cpu.stat", "", "usage_usec ");
+    if (sample_count % 10) continue;
+    row[CONTAINER_PRESSURE] = read_number(SERVER "/cpu.pressure", "some", "total=");
+    row[CONTAINER_PRESSURE + 1] = read_number(SERVER "/cpu.pressure", "full", "total=");
     row[NODE_WAITING] = read_number("/cgroup/cpu.pressure", "some", "total=");
   }
 }
@@ -255,6 +259,7 @@ static void print_run(const struct setup *setup) {
          sysconf(_SC_NPROCESSORS_ONLN));
   printf(",\"quota_usec\":%ld,\"burst_usec\":%ld", setup->limit_millis ? 100 * setup->limit_millis : -1, 100 * setup->burst_millis);
   if (setup->neighbour_ms) printf(",\"request_millis\":%ld,\"neighbour_busy_ms\":%ld", setup->request_millis, setup->neighbour_ms);
+  if (setup->neighbour_limit_millis) printf(",\"neighbour_limit_millis\":%ld", setup->neighbour_limit_millis);
   printf(",\"requests\":[");
   const char *separator = "";
   for (struct task *task = run->tasks; task < run->tasks + run->count; task++) {
@@ -284,7 +289,8 @@ static struct setup parse(const char *line) {
   size_t length = strcspn(line, ",");
   for (const struct load *load = LOADS; load < LOADS + sizeof LOADS / sizeof *LOADS; load++) {
     if (strlen(load->name) != length || strncmp(load->name, line, length) != 0) continue;
-    return (struct setup){load, option(line, ","), option(line, ",limit="), option(line, ",burst="), option(line, ",request="), option(line, ",neighbour=")};
+    return (struct setup){load, option(line, ","), option(line, ",limit="), option(line, ",burst="), option(line, ",request="), option(line, ",neighbour="),
+                          option(line, ",neighbour-limit=")};
   }
   fprintf(stderr, "model-loads.h has no load for the case %s", line);
   exit(1);

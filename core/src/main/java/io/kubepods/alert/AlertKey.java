@@ -1,11 +1,13 @@
 package io.kubepods.alert;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.kubepods.diagnosis.Alert;
 
 /**
  * Harms with equal keys are one alert, even if the check that finds them changes.
  *
- * @param detail the cause of a node's OOM, or the problem of an alert that several problems share; otherwise ""
+ * @param detail the cause of a node's OOM, the culprit of a crowded node with its limit, or the problem of an alert that several problems share; otherwise ""
  */
 record AlertKey(Alert alert, String namespace, String pod, String container, String detail) {
     static AlertKey of(Harm harm) {
@@ -14,6 +16,8 @@ record AlertKey(Alert alert, String namespace, String pod, String container, Str
         String detail = switch (alert) {
             case PROBLEM, AGENT_IMPAIRED -> labels.problem();
             case NODE_OOM -> labels.cause();
+            case NODE_CPU_CONTENTION, NODE_MEMORY_STALL ->
+                requireNonNullElse(labels.culprit(), "") + " " + labels.limit();
             default -> "";
         };
         return new AlertKey(alert, labels.namespace(), labels.pod(), labels.container(), detail);

@@ -3,17 +3,19 @@ package io.kubepods.alert;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.model.kubelet.Workload;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The labels of an alert, which are fixed when it opens. "" stands for a missing label. The components are stored in the state file.
  *
  * @param alert the label of an {@link Alert}
  * @param problem the id of a pod's problem, or what impairs the agent
- * @param cause the limit that an OOM kill has hit, or the resource for which a pod was evicted
+ * @param cause the limit that an OOM kill has hit, the resource for which a pod was evicted, or why a node is crowded
  * @param limit the limit that was hit or is near, as in a spec
  * @param setting the field or option for which a value is {@code recommended}
  * @param isLeak true if steady growth has led to an OOM kill
  * @param podLabels by their key
+ * @param culprit the workload, pod or system service that has taken what the node lacks; null for other alerts
  */
 public record AlertLabels(
         String alert,
@@ -27,9 +29,15 @@ public record AlertLabels(
         String recommended,
         boolean isLeak,
         Workload workload,
-        Map<String, String> podLabels) {
+        Map<String, String> podLabels,
+        @Nullable String culprit) {
 
     static AlertLabels ofNode(Alert alert, String problem, String cause) {
-        return new AlertLabels(alert.label(), "", "", "", problem, cause, "", "", "", false, Workload.NONE, Map.of());
+        return ofNode(alert, problem, cause, null);
+    }
+
+    static AlertLabels ofNode(Alert alert, String problem, String cause, @Nullable String culprit) {
+        return new AlertLabels(
+                alert.label(), "", "", "", problem, cause, "", "", "", false, Workload.NONE, Map.of(), culprit);
     }
 }

@@ -64,7 +64,9 @@ final class LastingAlert implements AlertMachine {
             closesAt = closesAt.plus(times.until(now));
             times = times.notAfter(now);
         }
-        if (pod.hasEnded() || pod.hasOtherLimits(limits) || (labels != null && pod.accepts(labels.problem()))) {
+        if (pod.hasEnded()
+                || pod.hasOtherLimits(limits)
+                || (labels != null && (pod.accepts(labels.problem()) || pod.hasRecommendedRequest(labels)))) {
             state = State.OVER;
         } else if (pod.isUnknown()) {
             state = isOpen() ? state : State.PAUSED;
@@ -83,7 +85,7 @@ final class LastingAlert implements AlertMachine {
         state = isOpen() ? State.FIRING : State.PENDING;
         limits = isOpen() ? limits : found.limits();
         harm = found;
-        value = requireNonNullElse(found.course().seconds(), 1.0);
+        value = requireNonNullElse(found.course().value(), 1.0);
         closesAt = times.goneAt(LEAST_HOLD);
     }
 
@@ -126,8 +128,10 @@ final class LastingAlert implements AlertMachine {
         return harm == null ? Course.UNKNOWN : harm.course();
     }
 
+    /** The victims' history may be from the time of another culprit, or from before a fix. */
     private Duration lasted() {
-        return requireNonNullElse(course().lasted(), times.lasted());
+        Duration ofCheck = requireNonNullElse(course().lasted(), times.lasted());
+        return key.alert().joinsVictims() ? Recurrence.min(ofCheck, times.lasted()) : ofCheck;
     }
 
     @Override

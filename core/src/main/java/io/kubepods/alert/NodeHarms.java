@@ -6,11 +6,13 @@ import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.termination.Shortage;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.node.NodeState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The harms of the node and of the agent itself. */
 public final class NodeHarms {
@@ -56,11 +58,18 @@ public final class NodeHarms {
     private static Harm ended(Trigger trigger, String cause, Termination kill) {
         return new Harm.Ended(
                 trigger,
-                AlertLabels.ofNode(trigger.alert(), "", cause),
+                AlertLabels.ofNode(trigger.alert(), "", cause, culprit(kill)),
                 "",
                 trigger.leastSeverity(),
                 SpecLimits.NONE,
                 requireNonNull(kill.id()),
                 kill.time());
+    }
+
+    private static @Nullable String culprit(Termination kill) {
+        Shortage shortage = kill.shortage();
+        return shortage != null && !shortage.suspects().isEmpty() && shortage.hasClearSuspect()
+                ? shortage.suspects().get(0).name()
+                : null;
     }
 }

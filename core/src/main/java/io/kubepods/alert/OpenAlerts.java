@@ -135,7 +135,7 @@ public final class OpenAlerts {
     private TerminationAlert alertFor(Harm.Ended harm, List<TerminationAlert> ofPod) {
         AlertKey key = AlertKey.of(harm);
         TerminationAlert alert = ofPod.stream()
-                .filter(each -> each.tally().has(harm))
+                .filter(each -> each.hasCounted(harm))
                 .findFirst()
                 .or(() -> ofPod.stream()
                         .filter(each -> !key.container().isEmpty() && each.key().equals(key))

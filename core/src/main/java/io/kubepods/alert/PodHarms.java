@@ -47,7 +47,7 @@ public record PodHarms(
         List<Harm> harms = new ArrayList<>(0);
         for (Problem problem : problems) {
             for (Trigger trigger : Catalogue.triggers(problem.id())) {
-                if (!trigger.countsTerminations() && problem.severity() >= trigger.leastSeverity()) {
+                if (!trigger.countsTerminations() && isHarm(problem, trigger)) {
                     harms.add(lasting(trigger, addValues.apply(problem)));
                 }
             }
@@ -60,6 +60,20 @@ public record PodHarms(
             }
         }
         return harms;
+    }
+
+    private boolean isHarm(Problem problem, Trigger trigger) {
+        boolean isUnprovenVictim = trigger.alert().joinsVictims() && problem.hasSuspicion();
+        return problem.severity() >= trigger.leastSeverity() && !isUnprovenVictim && isNamed(problem.container());
+    }
+
+    /** Until the API has named a container, its problems have the start of its id. */
+    private boolean isNamed(@Nullable String container) {
+        return container == null
+                || pod == null
+                || spec().allContainers().anyMatch(each -> each.name().equals(container))
+                || pod.containers().values().stream()
+                        .anyMatch(each -> each.name().equals(container));
     }
 
     private boolean isHarm(EndProblems.Judged judged) {
@@ -136,6 +150,7 @@ public record PodHarms(
                 edit.map(Edit::to).orElse(""),
                 isLeak,
                 pod == null ? Workload.NONE : pod.workload(),
-                pod == null ? Map.of() : pod.info().labels());
+                pod == null ? Map.of() : pod.info().labels(),
+                null);
     }
 }

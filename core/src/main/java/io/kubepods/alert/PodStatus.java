@@ -2,8 +2,10 @@ package io.kubepods.alert;
 
 import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.model.kubelet.QuantityText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,18 @@ record PodStatus(@Nullable Pod pod, boolean isDeleted, boolean isUnknown) {
 
     boolean hasOtherLimits(SpecLimits limits) {
         return pod != null && !isDeleted && limits.differFrom(pod.info().spec());
+    }
+
+    /** True if the pod was resized to the CPU request that an alert recommends. */
+    boolean hasRecommendedRequest(AlertLabels labels) {
+        return pod != null
+                && labels.setting().equals(Resource.CPU.requestName)
+                && labels.recommended()
+                        .equals(QuantityText.milliCpu(pod.info()
+                                .spec()
+                                .container(labels.container())
+                                .requests()
+                                .cpuMillis()));
     }
 
     boolean accepts(String problem) {

@@ -58,15 +58,24 @@ final class TerminationAlert implements AlertMachine {
         this.tally = tally;
     }
 
+    /** False also if its name now shows that the harm is of another container than this alert has reported. */
+    boolean hasCounted(Harm.Ended harm) {
+        return tally.has(harm)
+                && !areDifferent(
+                        labels == null ? key.container() : labels.container(),
+                        harm.labels().container());
+    }
+
     /** True if the harm can be of this alert's container, although one of the two lacks the container's name. */
     boolean mayInclude(Harm.Ended harm) {
-        String limit = labels == null ? limits.text(false) : labels.limit();
+        String limit = isOpen() ? series().labels().limit() : limits.text(false);
         return (key.container().isEmpty() || harm.labels().container().isEmpty())
                 && !areDifferent(limit, harm.labels().limit());
     }
 
-    private static boolean areDifferent(String limit, String other) {
-        return !limit.isEmpty() && !other.isEmpty() && !limit.equals(other);
+    /** A missing label differs from none. */
+    private static boolean areDifferent(String label, String other) {
+        return !label.isEmpty() && !other.isEmpty() && !label.equals(other);
     }
 
     TerminationTally tally() {

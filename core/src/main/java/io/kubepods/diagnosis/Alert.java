@@ -23,6 +23,8 @@ public enum Alert {
     PROBLEM,
     NODE_OOM,
     NODE_NEAR_EVICTION,
+    NODE_CPU_CONTENTION,
+    NODE_MEMORY_STALL,
     OOM_IN_UNKNOWN_POD,
     AGENT_IMPAIRED;
 
@@ -41,6 +43,11 @@ public enum Alert {
                                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                                 .collect(Collectors.joining());
                 };
+    }
+
+    /** True if the problems of several pods make one such alert, which names their cause. */
+    public boolean joinsVictims() {
+        return this == NODE_CPU_CONTENTION || this == NODE_MEMORY_STALL;
     }
 
     /** True if only the pod's status shows whether its harm goes on. */

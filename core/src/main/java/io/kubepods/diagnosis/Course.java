@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
  * What a check knows about a problem over time. Only alerts use it, so reports do not have it.
  *
  * @param lasted the time that counts towards its {@link Trigger}; null if the check has no history of its own
- * @param seconds the delay, or the time until a limit is reached; null for other problems
+ * @param value the seconds of a delay or until a limit is reached, or the number of waiting pods; null for other problems
  * @param isNews false if it keeps its alert open, but opens none
  * @param quietFor the time since a problem that comes in bursts last happened
  */
-public record Course(@Nullable Duration lasted, @Nullable Double seconds, boolean isNews, Duration quietFor) {
+public record Course(@Nullable Duration lasted, @Nullable Double value, boolean isNews, Duration quietFor) {
     public static final Course UNKNOWN = new Course(null, null, true);
 
-    public Course(@Nullable Duration lasted, @Nullable Double seconds, boolean isNews) {
-        this(lasted, seconds, isNews, Duration.ZERO);
+    public Course(@Nullable Duration lasted, @Nullable Double value, boolean isNews) {
+        this(lasted, value, isNews, Duration.ZERO);
     }
 }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param alert the label {@code alert} of {@code kubepods_alert}; null for a problem that never alerts
  * @param name that of the rule, such as KubepodsOom
  * @param state {@link #OPEN}, {@link #PENDING} or {@link #NONE}
- * @param namespace null for the node, like {@code pod}
- * @param limit as in the alert's labels, like {@code setting} and {@code recommended}
+ * @param pod null for the node. The namespace is then that of the culprit, if it has one
+ * @param limit as in the alert's labels, like {@code setting}, {@code recommended} and {@code culprit}
  * @param last when the harm last happened
  */
 public record AlertReport(
@@ -24,6 +24,7 @@ public record AlertReport(
         @Nullable String limit,
         @Nullable String setting,
         @Nullable String recommended,
+        @Nullable String culprit,
         @Nullable Instant last,
         String sentence)
         implements PodName {

@@ -45,7 +45,7 @@ final class Parts {
     final Advisor advisor;
     final ProblemTracker problems;
     final OpenAlerts alerts;
-    final AlertUpdates alertUpdates = new AlertUpdates(this);
+    final AlertUpdates alertUpdates;
     final CgroupReader cgroups;
     private final PosixFiles posix;
     private final HeapCapacity room;
@@ -83,6 +83,7 @@ final class Parts {
         advisor = new Advisor(model, pods, cgroups, runtimes, terminations.log());
         problems = new ProblemTracker(pods::find, readers.scrapes()::readForChecks);
         alerts = new OpenAlerts(pods);
+        alertUpdates = new AlertUpdates(this);
     }
 
     Status status() {
@@ -101,6 +102,7 @@ final class Parts {
                 tree.watches().size(),
                 namespaces.areCgroupsHidden(),
                 readers.processes().areHidden(),
+                readers.hasPressure(),
                 cgroups.totals(),
                 readErrors,
                 malformed,

@@ -10,6 +10,7 @@ import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.readers.Extra;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Workload;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
@@ -88,7 +89,10 @@ public final class Reports {
      * @param only the name of a container; null for all
      */
     public PodReport withAlerts(PodReport.Builder report, @Nullable String only) {
-        return report.alerts(currentAlerts().of(report.build(), only)).build();
+        PodReport plain = report.build();
+        Pod pod = pod(plain.uid());
+        return report.alerts(currentAlerts().of(plain, pod == null ? Workload.NONE : pod.workload(), only))
+                .build();
     }
 
     private AlertReporter currentAlerts() {

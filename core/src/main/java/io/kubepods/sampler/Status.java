@@ -25,6 +25,7 @@ public record Status(
         int watchedDirectories,
         boolean hiddenByCgroupNamespace,
         boolean hiddenByPidNamespace,
+        boolean hasPressure,
         Map<CgroupFile, CgroupReader.Totals> files,
         ErrorCounts readErrors,
         ErrorCounts malformedFiles,

@@ -165,7 +165,8 @@ public final class PodSizer {
         if (livesOnPod) {
             return new ResourceSetting(resource, isLimit, now, amount, ABSENT, null, need.basis());
         }
-        boolean isOptional = now <= 0 && (qos == QosClass.BESTEFFORT || !spec.isKnown());
+        boolean isCrowdedOut = !isLimit && need.basis().kind() == Basis.Kind.CPU_CONTENTION;
+        boolean isOptional = now <= 0 && ((qos == QosClass.BESTEFFORT && !isCrowdedOut) || !spec.isKnown());
         Change change = isOptional || amount == now ? null : amount > now ? Change.RAISE : Change.LOWER;
         long recommended = Math.max(now, amount); // only a history can show that less is enough
         if (isLimit && recommended == now) {

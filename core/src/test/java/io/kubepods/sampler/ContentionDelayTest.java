@@ -36,7 +36,14 @@ class ContentionDelayTest extends NodeScenario {
     private long stolen;
     private long batchUsed;
 
+    /** A first wait makes the agent watch the server and the busy pod. */
     private void create(String batchRequest) throws IOException {
+        createCalm(batchRequest);
+        second(400, 400);
+        calm(90);
+    }
+
+    private void createCalm(String batchRequest) throws IOException {
         node.cgroup(API);
         node.cgroup(BATCH);
         node.init(API, 100, "api");
@@ -154,6 +161,25 @@ class ContentionDelayTest extends NodeScenario {
             second(500, 10);
         }
         assertEquals(30, node.readsOf(API, "cpu.pressure"));
+    }
+
+    @Test
+    void aContainerThatHardlyWaitsIsReadSlowlyOnAShortNode() throws IOException {
+        createCalm("1");
+        node.reads.clear();
+        for (int i = 0; i < 30; i++) {
+            second(500, 10);
+        }
+        assertEquals(3, node.readsOf(API, "cpu.pressure"));
+    }
+
+    @Test
+    void theStatusSaysIfTheKernelHasNoPressureFiles() throws IOException {
+        node.tick();
+        assertFalse(node.sampler.status().hasPressure());
+        node.restart(Long.MAX_VALUE);
+        createCalm("1");
+        assertTrue(node.sampler.status().hasPressure());
     }
 
     private List<Problem> afterBursts(int count) throws IOException {

@@ -133,6 +133,7 @@ final class AgentDashboard {
             value("Kernel log", Unit.NUMBER, "kubepods_agent_kmsg_up{@}").yesOrNo(),
             value("Processes", Unit.NUMBER, "1 - kubepods_agent_hidden{@, by=\"pid_namespace\"}")
                     .yesOrNo(),
+            value("PSI", Unit.NUMBER, "kubepods_agent_psi_up{@}").yesOrNo(),
             value("Without names", Unit.NUMBER, "kubepods_agent_cgroups_unnamed{@}"),
             value("Open files", Unit.NUMBER, "kubepods_agent_open_files{@}"),
             value("Open files limit", Unit.NUMBER, "kubepods_agent_open_files_limit{@}"),

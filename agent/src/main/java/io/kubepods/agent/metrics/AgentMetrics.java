@@ -101,6 +101,9 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
                 .help("1 if the agent's own namespace of this kind hides the node's pods or processes.")
                 .with("cgroup_namespace", status -> status.hiddenByCgroupNamespace() ? 1 : 0)
                 .with("pid_namespace", status -> status.hiddenByPidNamespace() ? 1 : 0);
+        all.add("kubepods_agent_psi_up", status -> status.hasPressure() ? 1 : 0)
+                .help(
+                        "1 if the kernel has pressure files (PSI). Without them, waits for CPUs and memory are not measured.");
         all.add("kubepods_agent_reads_total", "file").help("Reads of an interface file, over all cgroups.");
         for (CgroupFile file : CgroupFile.values()) {
             all.with(file.fileName(), status -> totals(status, file).reads());

@@ -1,5 +1,7 @@
 package io.kubepods.agent.metrics;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.kubepods.agent.metrics.exposition.Families;
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.alert.AlertLabels;
@@ -26,7 +28,7 @@ final class AlertFamilies {
         all.add("kubepods_alert", OpenAlert::value)
                 .help(
                         "Has a series while a problem deserves a message. Its labels stay the same for that time. The value is the number of"
-                                + " terminations, the seconds of a delay by a CPU limit (0 if the container does not catch up), or the seconds until growing memory reaches a limit; otherwise 1.")
+                                + " terminations or of waiting pods, the seconds of a delay by a CPU limit (0 if the container does not catch up), or the seconds until growing memory reaches a limit; otherwise 1.")
                 .text("alert", each -> each.labels().alert())
                 .text("problem", each -> each.labels().problem())
                 .text("cause", each -> isEviction(each) ? "" : each.labels().cause())
@@ -35,6 +37,7 @@ final class AlertFamilies {
                 .text("setting", each -> each.labels().setting())
                 .text("recommended", each -> each.labels().recommended())
                 .text("leak", each -> each.labels().isLeak() ? "true" : "")
+                .text("culprit", each -> requireNonNullElse(each.labels().culprit(), ""))
                 .text("workload_kind", each -> each.labels().workload().kind())
                 .text("workload", each -> each.labels().workload().name());
         podLabels.forEach(
@@ -48,10 +51,11 @@ final class AlertFamilies {
 
     static Labels labels(OpenAlert alert) {
         AlertLabels labels = alert.labels();
-        if (labels.pod().isEmpty()) {
+        if (labels.namespace().isEmpty()) {
             return Labels.EMPTY;
         }
-        Labels pod = Labels.of("namespace", labels.namespace(), "pod", labels.pod());
+        Labels namespace = Labels.of("namespace", labels.namespace());
+        Labels pod = labels.pod().isEmpty() ? namespace : namespace.add("pod", labels.pod());
         return labels.container().isEmpty() ? pod : pod.add("container", labels.container());
     }
 }

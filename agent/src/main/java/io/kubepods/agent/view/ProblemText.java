@@ -88,7 +88,7 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
                 .filter(each -> Objects.equals(each.container(), alert.container()))
                 .flatMap(each -> each.edits().stream())
                 .anyMatch(edit -> edit.field().equals(alert.setting()));
-        return !alert.isOpen() || hasFix || alert.recommended() == null
+        return !alert.isOpen() || alert.pod() == null || hasFix || alert.recommended() == null
                 ? alert.sentence()
                 : alert.sentence() + " The alert recommends " + alert.setting() + ": " + alert.recommended() + ".";
     }

@@ -187,7 +187,7 @@ public record ExplanationText(
         List<Replica> worstFirst = pods.stream()
                 .sorted(Comparator.comparing((Replica pod) -> -pod.diagnosis().severity())
                         .thenComparing(pod -> pod.diagnosis().first().isEmpty())
-                        .thenComparing(pod -> !pod.hasOpenAlert()))
+                        .thenComparing(pod -> !pod.hasOpenAlert() || pod.isDeleted()))
                 .toList();
         List<List<Replica>> groups = ClusterText.groups(worstFirst, ExplanationText::kindOfVerdict).stream()
                 .flatMap(ExplanationText::byLoggedCause)

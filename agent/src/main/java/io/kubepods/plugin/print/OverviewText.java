@@ -15,6 +15,7 @@ import io.kubepods.plugin.check.log.Excerpt;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.objects.Destination;
+import io.kubepods.report.AlertReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,17 +72,23 @@ public record OverviewText(
         new ClusterText(terminal, isWide).coverage(overview.coverage());
     }
 
+    /** An alert about a crowded node gets its whole sentence, because no entry has its culprit's value. */
     private List<String> alerts(Overview overview, ProblemText text) {
-        List<String> names = overview.alerts().stream()
-                .map(each -> each.alert().name() + " ("
-                        + (each.alert().pod() == null
-                                ? "node/" + each.node()
-                                : each.alert().podPath()) + ")")
-                .distinct()
-                .toList();
-        return names.isEmpty()
-                ? List.of()
-                : text.wrapped("Open alerts: ", ClusterText.names(names, isWide ? Integer.MAX_VALUE : MAX_ALERTS));
+        List<String> lines = new ArrayList<>();
+        List<String> names = new ArrayList<>();
+        for (Overview.OpenAlert each : overview.alerts()) {
+            AlertReport alert = each.alert();
+            if (alert.pod() == null && overview.node() != null) {
+                lines.addAll(text.wrapped("Alert: ", alert.sentence()));
+            } else {
+                names.add(alert.name() + " (" + (alert.pod() == null ? "node/" + each.node() : alert.podPath()) + ")");
+            }
+        }
+        if (!names.isEmpty()) {
+            lines.addAll(
+                    text.wrapped("Open alerts: ", ClusterText.names(names, isWide ? Integer.MAX_VALUE : MAX_ALERTS)));
+        }
+        return lines;
     }
 
     private void entries(List<Overview.Entry> all, ProblemText text, int lines) {

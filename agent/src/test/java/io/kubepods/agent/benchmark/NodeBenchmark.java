@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <ul>
  *   <li>{@code benchmark.minutes}, 15 by default. The first third is the warm-up.
  *   <li>{@code benchmark.pods}, 250 by default, and {@code benchmark.nodes}, {@code calm,churn} by default. {@code jvms} is a calm node with a JVM in each pod.
- *       {@code limited} is a calm node on which every container has a CPU limit, and few are throttled. {@code crowded} is the same, but short of CPU.
+ *       {@code limited} is a calm node on which every container has a CPU limit, and few are throttled. {@code crowded} is the same, but five containers wait for CPUs.
  *   <li>{@code benchmark.other}: built checkouts of other versions, separated by commas. Each runs with the options of its own image.
  *   <li>{@code benchmark.formats=TEXT,PROTOBUF} runs one agent for each format, and {@code benchmark.profiles=lean,alerts} one more for each
  *       profile.

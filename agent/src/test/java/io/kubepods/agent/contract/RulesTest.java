@@ -125,7 +125,7 @@ class RulesTest {
     /** kube-prometheus-stack lets a critical alert mute the warnings with its name. Grafana's rules cannot query in a template. */
     @Test
     void eachAlertOfTheAgentHasOnePortableRule() throws IOException {
-        assertEquals(1, Rules.groups(Rules.PORTABLE).size());
+        assertEquals(2, Rules.groups(Rules.PORTABLE).size());
         Set<String> names = new HashSet<>();
         List<String> expressions = new ArrayList<>();
         for (JsonNode rule : Rules.all(Rules.PORTABLE)) {
@@ -135,14 +135,16 @@ class RulesTest {
             assertFalse(rule.toString().matches(".*(query|ALERTS|:kubepods_).*"), name);
             if (text(rule, "expr").startsWith("last_over_time")) {
                 assertFalse(rule.has("for"), name);
-                expressions.add(text(rule, "expr").replace(", exported_namespace=\"\"", ""));
+                expressions.add(name + " " + text(rule, "expr").replace(", exported_namespace=\"\"", ""));
             }
         }
         assertEquals(
                 Stream.of(Alert.values())
-                        .map(each -> "last_over_time(kubepods_alert{alert=\"" + each.label() + "\"}[5m])")
+                        .map(each ->
+                                each.ruleName() + " last_over_time(kubepods_alert{alert=\"" + each.label() + "\"}[5m])")
+                        .sorted()
                         .toList(),
-                expressions);
+                expressions.stream().sorted().toList());
     }
 
     private static List<String> anchors(String page) throws IOException {

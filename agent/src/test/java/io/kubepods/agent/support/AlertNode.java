@@ -35,6 +35,7 @@ public final class AlertNode implements AutoCloseable {
     public final Instant start;
     public final int scrapeSeconds;
     private final Map<String, Pod> inApi = new LinkedHashMap<>();
+    private final Map<String, Long> pressures = new HashMap<>();
     private final MetricSettings settings;
     final List<TestPod> running = new ArrayList<>();
     private final Set<Integer> failedScrapes = new HashSet<>();
@@ -76,6 +77,21 @@ public final class AlertNode implements AutoCloseable {
 
     public TestPod runJob(String namespace, String name) {
         return new TestPod(this, namespace, name, "Job").start();
+    }
+
+    /** Starts a pod without limits. A request of 0 is none. */
+    public TestPod runUnlimited(String kind, String namespace, String name, int requestMillis) {
+        TestPod pod = new TestPod(this, namespace, name, kind);
+        pod.main.setLimits(0, 0);
+        pod.main.requestMillis = requestMillis;
+        return pod.start();
+    }
+
+    /** Adds a wait of all tasks to a pressure file, whose averages are then those of this second. */
+    public void addPressure(String cgroup, String file, long millis) {
+        long total = pressures.merge(cgroup + "/" + file, 1_000 * millis, Long::sum);
+        String line = " avg10=%1$d.00 avg60=%1$d.00 avg300=%1$d.00 total=%2$d\n".formatted(millis / 10, total);
+        node.write(cgroup, file, "some" + line + "full" + line);
     }
 
     /** Like {@link #run}, but with a second container. */

@@ -246,15 +246,25 @@ public final class BenchmarkNode implements AutoCloseable {
         writePods();
     }
 
-    /** Tasks of the node wait for a CPU in 90 % of the time, so the agent reads the pressure of all containers in each second. */
+    /** Tasks of the node wait for a CPU in 10 % of the time. Five containers wait for 300 ms in every seventh second. */
     public synchronized void makeShortOfCpu() throws IOException {
         limitAllQuietly();
         int pressureOfRoot = 1;
         shared.set(pressureOfRoot, new CountingFile(cgroupfs().resolve("cpu.pressure"), seconds, now ->
                 """
-            some avg10=90.00 avg60=90.00 avg300=90.00 total=%d
+            some avg10=10.00 avg60=10.00 avg300=10.00 total=%d
             full avg10=0.00 avg60=0.00 avg300=0.00 total=0
-            """.formatted(now * 900_000)));
+            """.formatted(now * 100_000)));
+        for (int pod = 1; pod <= 5; pod++) {
+            Path cgroup = cgroupfs().resolve(scope(pod, 1));
+            CountingFile stat = containers.get(pod * cgroupsInPod + 1).get(0);
+            CountingFile pressure =
+                    new CountingFile(cgroup.resolve("cpu.pressure"), seconds, now -> """
+                some avg10=4.00 avg60=4.00 avg300=4.00 total=%1$d
+                full avg10=4.00 avg60=4.00 avg300=4.00 total=%1$d
+                """.formatted(now / 7 * 300_000));
+            containers.set(pod * cgroupsInPod + 1, List.of(stat, pressure));
+        }
     }
 
     /** Makes the throttled container of each pod a JVM with 200 threads, of which eight collect garbage. */

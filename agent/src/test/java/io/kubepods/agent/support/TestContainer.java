@@ -13,6 +13,7 @@ import java.time.Instant;
 public final class TestContainer {
     public final String name;
     boolean hasProbe;
+    int requestMillis = -1;
 
     private final AlertNode host;
     private final SimulatedNode node;
@@ -105,6 +106,25 @@ public final class TestContainer {
         busyPeriods = nextPeriods;
     }
 
+    /** One second without throttling, in which it has used so many millicores, and waited so many milliseconds for a CPU. */
+    public void run(long used, long waited) {
+        usedMicros += 1_000 * used;
+        node.write(path(), "cpu.stat", PlainNode.cpuStat(usedMicros, periods, periods, throttledMicros));
+        addCpuPressure(waited);
+    }
+
+    public void addCpuPressure(long millis) {
+        host.addPressure(path(), "cpu.pressure", millis);
+    }
+
+    public void waitForMemory(long millis) {
+        node.write(
+                path(),
+                "memory.stat",
+                "anon " + (usedMebibytes << 20) + "\nfile 0\nshmem 0\nactive_file 0\ninactive_file 0\n");
+        PlainNode.upwards(path()).forEach(cgroup -> host.addPressure(cgroup, "memory.pressure", millis));
+    }
+
     void work() {
         int busy = Math.min(10, busyPeriods);
         if (busy > 0) {
@@ -143,8 +163,12 @@ public final class TestContainer {
     }
 
     private String resources() {
-        return "resources: {requests: {memory: %dMi}, limits: {%s %s}}"
+        if (requestMillis == 0) {
+            return "resources: {}";
+        }
+        return "resources: {requests: {%s memory: %dMi}, limits: {%s %s}}"
                 .formatted(
+                        requestMillis > 0 ? "cpu: " + requestMillis + "m," : "",
                         name.equals("main") ? 64 : 16,
                         cpuMillis == 0 ? "" : "cpu: " + cpuMillis + "m,",
                         mebibytes == 0 ? "" : "memory: " + mebibytes + "Mi");

@@ -72,6 +72,7 @@ public final class TestPod {
                     .sidecar()
                     .setLimits(sidecar().cpuMillis(), sidecar().mebibytes());
         }
+        next.main.requestMillis = main.requestMillis;
         next.main.setLimits(cpuMillis, mebibytes);
         return next.start(next.createdAt);
     }

@@ -322,7 +322,8 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
 
     /** The CPU limit that throttles the container in more than 1 % of the periods, or keeps delaying it; 0 if none does. */
     public double throttledAt() {
-        return isThrottled() || podThrottleRatio() > UsageObserver.MAX_THROTTLED ? effectiveCpuLimit() : 0;
+        boolean isOften = isThrottled() || podThrottleRatio() > UsageObserver.MAX_THROTTLED;
+        return isOften && !cpu.isOnlyCatchingUp() ? effectiveCpuLimit() : 0;
     }
 
     private boolean isThrottled() {

@@ -63,6 +63,7 @@ public final class NodeModel {
     private Supplier<Map<String, Long>> services = Map::of;
     private Function<PodState, @Nullable PodRecommendation> earlyAdvice = pod -> null;
 
+    public final CpuUsers cpuUsers = new CpuUsers();
     public final CheckFailures checkFailures = new CheckFailures();
     public Duration delayThreshold = Delay.DEFAULT_THRESHOLD;
 

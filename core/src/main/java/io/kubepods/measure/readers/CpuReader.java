@@ -69,6 +69,7 @@ final class CpuReader {
         private long weight;
         private boolean hasPressure;
         private long pressureReadAt;
+        final BusyTime busy = new BusyTime();
 
         Track(ContainerState container) {
             this.container = container;
@@ -209,15 +210,17 @@ final class CpuReader {
     }
 
     /**
-     * Reads cpu.pressure every ten seconds, and in each second in which the node is short of CPU.
+     * Reads cpu.pressure every ten seconds. If that has shown a wait, it is also read in each second in which the node is short of CPU.
      *
-     * @param shortage null if the node has enough
+     * @param ofNode null if the node has enough
+     * @return the seconds for which the container has waited for others in this shortage
      */
-    void readPressure(Track track, @Nullable ShortageStep shortage) {
+    double readPressure(Track track, @Nullable ShortageStep ofNode) {
+        ShortageStep shortage = track.container.cpu().hasWaited() ? ofNode : null;
         boolean isDue = !track.hasPressure || now - track.pressureReadAt >= PRESSURE_NANOS;
         boolean hasCounters = track.reads > 0 && now - track.readAt < CpuShortageReader.MIN_STEP_NANOS;
         if ((shortage == null && !(isDue && hasCounters)) || track.isKnownSandbox()) {
-            return;
+            return 0;
         }
         if (shortage != null) {
             read(track, false);
@@ -231,12 +234,24 @@ final class CpuReader {
         reader.readInto(pressure, container.cgroup(), PRESSURE, now);
         long full = pressure.pressure(CgroupFile.CPU_PRESSURE).fullMicros();
         long throttled = Math.max(0, container.stalled().micros());
-        container.cpu().addPressure(now, container.hasQuotaAbovePod() ? Value.ABSENT : full, throttled, shortage);
+        double waited = container.cpu().addPressure(now, container.hasQuotaAbovePod() ? Value.ABSENT : full, shortage);
         if (isDue) {
             track.hasPressure = true;
             track.pressureReadAt = now;
             container.cpu().contention().add(now, full, throttled, container.usageMicros());
         }
+        return waited;
+    }
+
+    /** Call each second while some container is delayed. Only a busy container is read for this, because the others cannot be the cause. */
+    void readUse(Track track, double waitedSeconds) {
+        if (track.isKnownSandbox()) {
+            return;
+        }
+        if (track.busy.isRecent(now, track.container.cpu().lastCores())) {
+            read(track, false);
+        }
+        track.container.cpu().addUse(now, waitedSeconds);
     }
 
     /** The throttled time of all containers since the agent's start, summed over CPUs. */

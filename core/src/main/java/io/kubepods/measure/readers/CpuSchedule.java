@@ -2,9 +2,11 @@ package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.CpuUsers;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.readers.CpuReader.PodTrack;
 import io.kubepods.measure.readers.CpuReader.Track;
+import io.kubepods.measure.throttling.ContentionDelay;
 import io.kubepods.measure.throttling.ShortageStep;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -12,7 +14,7 @@ import java.util.List;
 
 /**
  * Decides when the {@link CpuReader} reads a pod or container. One that may be throttled is read in every tick. Other containers are read in
- * every fifth tick, because only their CPU time is needed. While the node is short of CPU, all are read every second.
+ * every fifth tick, because only their CPU time is needed. While some wait for a CPU, these and the busy ones are read every second.
  */
 final class CpuSchedule {
     private static final int TICKS_PER_TURN = 5;
@@ -22,13 +24,17 @@ final class CpuSchedule {
 
     private final CpuReader reader;
     private final CpuShortageReader shortages;
+    private final ServiceCpuReader services;
+    private final CpuUsers users;
     private final List<Track> all = new ArrayList<>();
     private final IdentityHashMap<PodState, PodTrack> tracks = new IdentityHashMap<>();
     private final PollSchedule<PodTrack> pods = new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::read);
     private final PollSchedule<Track> containers = new PollSchedule<>(TICKS_PER_TURN, this::mayBeThrottled, this::read);
     private boolean isSlow;
 
-    CpuSchedule(CpuReader reader, CpuShortageReader shortages) {
+    CpuSchedule(CpuReader reader, CpuShortageReader shortages, ServiceCpuReader services, CpuUsers users) {
+        this.services = services;
+        this.users = users;
         this.shortages = shortages;
         this.reader = reader;
     }
@@ -73,10 +79,23 @@ final class CpuSchedule {
         pods.tick();
         containers.tick();
         if (shortages.isDue(now)) {
-            ShortageStep shortage = shortages.read(now, reader.throttledMicros());
+            readWaits(now);
+        }
+    }
+
+    private void readWaits(long now) {
+        ShortageStep shortage = shortages.read(now, reader.throttledMicros());
+        double longest = 0;
+        for (int i = 0; i < all.size(); i++) {
+            longest = Math.max(longest, reader.readPressure(all.get(i), shortage));
+        }
+        double waited = longest >= ContentionDelay.LEAST_SECONDS ? longest : 0;
+        users.addWait(now, waited);
+        if (users.hasWaits()) {
             for (int i = 0; i < all.size(); i++) {
-                reader.readPressure(all.get(i), shortage);
+                reader.readUse(all.get(i), waited);
             }
+            services.read(now, waited);
         }
     }
 

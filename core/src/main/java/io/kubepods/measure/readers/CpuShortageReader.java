@@ -8,9 +8,13 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.host.HostReader;
 import io.kubepods.measure.throttling.ShortageStep;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds the seconds in which the node is short of CPU, from cpu.pressure of the root cgroup. On a calm node, that is its only read. */
 final class CpuShortageReader {
+    private static final Logger log = LoggerFactory.getLogger(CpuShortageReader.class);
+
     /** Shorter ticks are added up to steps of about a second. */
     static final long MIN_STEP_NANOS = 950_000_000L;
 
@@ -37,6 +41,11 @@ final class CpuShortageReader {
         this.host = host;
     }
 
+    /** False if the kernel has no pressure files, as on RHEL without the boot option psi=1. */
+    boolean hasPressure() {
+        return !hasBegun || lastSome != Value.ABSENT;
+    }
+
     boolean isDue(long now) {
         return !hasBegun || now - lastTime >= MIN_STEP_NANOS;
     }
@@ -50,6 +59,10 @@ final class CpuShortageReader {
     ShortageStep read(long now, long throttledMicros) {
         reader.readInto(sample, root, CpuReader.PRESSURE, now);
         long some = sample.pressure(CgroupFile.CPU_PRESSURE).someMicros();
+        if (!hasBegun && some == Value.ABSENT) {
+            log.info(
+                    "The kernel has no pressure files (PSI), so waits for CPUs and memory are neither measured nor alerted. Boot the node with psi=1 to enable them.");
+        }
         boolean isKnown = some != Value.ABSENT && lastSome != Value.ABSENT && now - lastTime <= MAX_STEP_NANOS;
         double seconds = (now - lastTime) / 1e9;
         // Pressure includes throttling, and is an average of the CPUs.
@@ -66,6 +79,6 @@ final class CpuShortageReader {
             return null;
         }
         double stolen = Math.max(host.readStolenSeconds(now), host.waitingByStealTime() * seconds);
-        return step.set(seconds, waited / seconds, stolen);
+        return step.set(seconds, stolen);
     }
 }

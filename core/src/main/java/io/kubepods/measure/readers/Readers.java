@@ -31,6 +31,8 @@ public final class Readers {
     private final NodeModel model;
     private final EventsReader events;
     private final CpuSchedule cpu;
+    private final CpuShortageReader shortages;
+    private final ServiceCpuReader services;
     private final PeriodSampler periods;
     private final WaitsReader waits;
     private final MemoryReader memories;
@@ -62,7 +64,9 @@ public final class Readers {
         MachineReader machine = new MachineReader(posix, values, cgroups, procfs, tree.root());
         model = new NodeModel(machine.kernel(), PosixFiles.pageSize(), machine.memory, machine.auditor, host);
         events = new EventsReader(model, cgroups);
-        cpu = new CpuSchedule(new CpuReader(cgroups), new CpuShortageReader(cgroups, tree.root(), host));
+        shortages = new CpuShortageReader(cgroups, tree.root(), host);
+        services = new ServiceCpuReader(cgroups, model.cpuUsers);
+        cpu = new CpuSchedule(new CpuReader(cgroups), shortages, services, model.cpuUsers);
         periods = new PeriodSampler(cgroups);
         memories = new MemoryReader(cgroups);
         waits = new WaitsReader(model, cgroups, memories);
@@ -115,6 +119,7 @@ public final class Readers {
     public @Nullable ContainerState add(Cgroup cgroup, long now) {
         scrapes.cgroupAdded();
         system.add(cgroup);
+        services.add(cgroup);
         host.add(cgroup, cgroup.role() == CgroupName.Role.OUTSIDE && MemoryReader.mayBeService(cgroup.path()));
         ContainerState container = model.add(cgroup);
         memories.add(cgroup, container, now);
@@ -143,6 +148,8 @@ public final class Readers {
 
     /** Removes a deleted cgroup and closes its files. */
     public void remove(Cgroup cgroup) {
+        services.remove(cgroup);
+        model.cpuUsers.remove(cgroup, model.containerOf(cgroup));
         PodState pod = model.podOf(cgroup);
         ContainerState container = model.containerOf(cgroup);
         if (container != null) {
@@ -168,6 +175,10 @@ public final class Readers {
 
     public ScrapeReader scrapes() {
         return scrapes;
+    }
+
+    public boolean hasPressure() {
+        return shortages.hasPressure();
     }
 
     public MemoryReader memories() {

@@ -8,11 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Accounts for the CPU of one container. The counters of each tick go in, and the throttle ratio and the delay come out. */
 public final class ContainerCpu {
+    /** Shorter stops are too short to count as a delay. */
+    private static final long HARMLESS_STOP_MICROS = 70_000;
+
     private final PodCpu pod;
     private final ThrottleWindow window = new ThrottleWindow();
     private final CpuHistory history = new CpuHistory();
     private final HourlyIncrease bursts = new HourlyIncrease();
     private final Contention contention = new Contention();
+    private final ShortageUse useInShortage = new ShortageUse();
+    private final ShortageUse useAtStart = new ShortageUse();
     private Crowding crowding = new Crowding();
 
     /** Null until the container has a quota. */
@@ -66,6 +71,9 @@ public final class ContainerCpu {
                 pod.window().newStops());
 
         periodMicros = limit.periodMicros();
+        long throttledPeriods = Math.max(window.newThrottled(), pod.window().newThrottled());
+        crowding.addThrottled(throttledPeriods, periodMicros);
+        boolean wasCatchingUp = crowding.wasCatchingUp((now - lastTime) / 1e9, throttledPeriods > 0);
         boolean isUseKnown = (lastUsage | counters.usageMicros) >= 0 && now != lastTime;
         lastCores = isUseKnown ? (counters.usageMicros - lastUsage) * 1e3 / (now - lastTime) : Double.NaN;
         lastTime = now;
@@ -80,11 +88,11 @@ public final class ContainerCpu {
             // Of two equal quotas, either may run out first.
             long throttledAbove = sharesPodLimit ? 0 : pod.window().newThrottled();
             ownDelays.estimator.tick(window, limit, counters.usageMicros, throttledAbove);
-            ownDelays.tick(now, window, isStarting);
+            ownDelays.tick(now, window, isStarting, wasCatchingUp);
         }
         if (sharesPodLimit) {
             delaysByPod = delaysByPod == null || pod.isLimitNew ? new DelayHistory(pod.estimator()) : delaysByPod;
-            delaysByPod.tick(now, window, isStarting);
+            delaysByPod.tick(now, window, isStarting, wasCatchingUp);
         } else {
             delaysByPod = null;
         }
@@ -100,18 +108,43 @@ public final class ContainerCpu {
     }
 
     /**
-     * Adds "full" of cpu.pressure, after the counters of the same tick.
+     * Adds "full" of cpu.pressure, after the counters of the same tick. Returns the seconds for which it has waited for others in this shortage.
      *
-     * @param throttledMicros by any quota, summed over CPUs
-     * @param shortage the last second; null if the node had enough CPU since the last call
+     * @param shortage the last second; null for a slow read
      */
-    public void addPressure(long now, long fullMicros, long throttledMicros, @Nullable ShortageStep shortage) {
-        // The kernel adds throttled time only when the container runs again, which may be several periods later.
-        long stops = window.hasThrottling()
-                ? 1 + Math.max(window.newThrottled(), pod.window().newThrottled())
-                : 0;
-        long openStop = stops * Math.max(periodMicros, 0);
-        crowding.add(now, fullMicros, throttledMicros, lastCores, openStop, shortage, now - startEndsAt < 0);
+    public double addPressure(long now, long fullMicros, @Nullable ShortageStep shortage) {
+        // The kernel counts a throttled period only at its end.
+        long openStop = window.hasThrottling() ? Math.max(0, periodMicros - HARMLESS_STOP_MICROS) : 0;
+        return crowding.add(now, fullMicros, openStop, shortage, now - startEndsAt < 0);
+    }
+
+    /** True if it has waited in the last minutes, so that single seconds of its pressure matter. */
+    public boolean hasWaited() {
+        return crowding.hasWaited();
+    }
+
+    /** Its use since cpu.stat was read before, which is up to five seconds ago; NaN if unknown. */
+    public double lastCores() {
+        return lastCores;
+    }
+
+    /** Call for each second in which a container of the node has waited for so long. */
+    public void addUse(long now, double waitedSeconds) {
+        (now - startEndsAt < 0 ? useAtStart : useInShortage).add(now, waitedSeconds, lastCores);
+    }
+
+    /** After the container's first minutes. */
+    public ShortageUse useInShortage() {
+        return useInShortage;
+    }
+
+    public ShortageUse useAtStart() {
+        return useAtStart;
+    }
+
+    /** True if neighbours delay it, and its limit causes no recurring delay of its own. */
+    public boolean isOnlyCatchingUp() {
+        return contentionDelay().delay() != null && burstCores() == 0 && !isAtLimit();
     }
 
     /** Call if its request has changed. Delays under another request say nothing about this one. */
@@ -164,9 +197,10 @@ public final class ContainerCpu {
         return crowding.delay();
     }
 
-    /** Its use in the seconds of the last minutes in which the node was short of CPU; NaN if there was none. */
+    /** Its use in the seconds of the last minutes in which a container waited; NaN if there was none. */
     public double coresInShortage() {
-        return crowding.cores();
+        double afterStart = useInShortage.cores(lastTime);
+        return Double.isNaN(afterStart) ? useAtStart.cores(lastTime) : afterStart;
     }
 
     /** The ticks of the last hour in which most periods were throttled, without the container's start. */

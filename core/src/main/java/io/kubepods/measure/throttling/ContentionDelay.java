@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ContentionDelay {
     /** A second with this much more than the usual wait is part of a streak. With 0.15, only 57 % of the estimates fit, instead of 74 %. */
-    private static final double LEAST_SECONDS = 0.1;
+    public static final double LEAST_SECONDS = 0.1;
 
     /** The other seconds of a streak may have delayed the same requests, or later ones. Shares from 0 to 0.5 fit about equally well. */
     private static final double SHARE_OF_OTHER_SECONDS = 0.25;

@@ -17,6 +17,10 @@ public final class DelayHistory {
     private long now;
     private boolean isAtLimit;
 
+    // The delay of the last tick. Only the pressure, which is read later, shows whether a neighbour has caused it.
+    private double pendingSeconds;
+    private double pendingCores;
+
     public DelayHistory(DelayEstimator estimator) {
         this.estimator = estimator;
     }
@@ -25,8 +29,13 @@ public final class DelayHistory {
      * Call after the estimator's tick.
      *
      * @param window the container's. Under a limit that it shares, it may have had no work when the others waited.
+     * @param wasCatchingUp true if the delay of the previous tick only followed a wait for neighbours. It then stays in the gauge, but does not recur
      */
-    public void tick(long time, ThrottleWindow window, boolean isStarting) {
+    public void tick(long time, ThrottleWindow window, boolean isStarting, boolean wasCatchingUp) {
+        if (pendingSeconds > 0 && !wasCatchingUp) {
+            keepPending();
+        }
+        pendingSeconds = 0;
         now = time;
         isAtLimit = estimator.isAtLimit() && window.hasWaited() && !hasEndedLongStreak();
         double seconds = estimator.seconds();
@@ -42,11 +51,14 @@ public final class DelayHistory {
         if (estimator.burstCores() > 0) {
             coresOfLastMinute.add(now, estimator.burstCores());
         }
-        if (!isStarting) {
-            minutes.add(now, seconds);
-            if (seconds >= SLIGHT_SECONDS && estimator.burstCores() > 0) {
-                burstCores.add(now, estimator.burstCores());
-            }
+        pendingSeconds = isStarting ? 0 : seconds;
+        pendingCores = estimator.burstCores();
+    }
+
+    private void keepPending() {
+        minutes.add(now, pendingSeconds);
+        if (pendingSeconds >= SLIGHT_SECONDS && pendingCores > 0) {
+            burstCores.add(now, pendingCores);
         }
     }
 

@@ -3,16 +3,13 @@ package io.kubepods.measure.throttling;
 /** About one second in which the node was short of CPU. A reader reuses one object for all steps. */
 public final class ShortageStep {
     double seconds;
-    double waitingShare;
+
     double stolenSeconds;
 
-    /**
-     * @param waitingShare of the time in which some task of the node waited for a CPU
-     * @param stolenSeconds of a container's wait that steal time can explain
-     */
-    public ShortageStep set(double seconds, double waitingShare, double stolenSeconds) {
+    /** @param stolenSeconds of a container's wait that steal time can explain */
+    public ShortageStep set(double seconds, double stolenSeconds) {
         this.seconds = seconds;
-        this.waitingShare = waitingShare;
+
         this.stolenSeconds = stolenSeconds;
         return this;
     }

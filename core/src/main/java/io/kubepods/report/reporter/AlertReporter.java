@@ -14,6 +14,7 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.measure.Known;
+import io.kubepods.model.kubelet.Workload;
 import io.kubepods.report.AlertReport;
 import io.kubepods.report.PodReport;
 import java.time.Instant;
@@ -33,12 +34,11 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
      * The pod's open alerts, and then the reason for each warning that has none.
      *
      * @param only the name of a container; null for all
+     * @param workload the pod's, which an alert of the node may name
      */
-    public List<AlertReport> of(PodReport pod, @Nullable String only) {
-        List<AlertStatus> own = all.stream()
-                .filter(each -> each.labels().namespace().equals(pod.namespace())
-                        && each.labels().pod().equals(pod.pod()))
-                .toList();
+    public List<AlertReport> of(PodReport pod, Workload workload, @Nullable String only) {
+        List<AlertStatus> own =
+                all.stream().filter(each -> isOf(each, pod, workload)).toList();
         List<AlertStatus> open = own.stream().filter(AlertReporter::isOpen).toList();
         Stream<AlertReport> missing = pod.problems().stream()
                 .filter(problem -> problem.severity() >= Problem.WARNING
@@ -53,12 +53,23 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
                 .toList();
     }
 
+    private static boolean isOf(AlertStatus status, PodReport pod, Workload workload) {
+        AlertLabels labels = status.labels();
+        boolean hasNamespace = labels.namespace().equals(pod.namespace());
+        if (!status.alert().joinsVictims()) {
+            return hasNamespace && labels.pod().equals(pod.pod());
+        }
+        return (hasNamespace && labels.workload().equals(workload))
+                || pod.problems().stream().anyMatch(each -> each.id().equals(labels.problem()));
+    }
+
     private static boolean isOpen(AlertStatus status) {
         return status.waitsFor() == null;
     }
 
     private static boolean concerns(AlertStatus status, @Nullable String container) {
-        return status.labels().container().isEmpty()
+        return status.alert().joinsVictims()
+                || status.labels().container().isEmpty()
                 || status.labels().container().equals(container);
     }
 
@@ -70,12 +81,25 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
 
     private AlertReport open(AlertStatus status) {
         AlertLabels labels = status.labels();
+        if (status.alert().joinsVictims()) {
+            return report(status, AlertReport.OPEN, crowded(status));
+        }
         String limit = labels.limit().isEmpty() ? "" : ", at a limit of " + labels.limit();
         return report(
                 status,
                 AlertReport.OPEN,
                 status.alert().ruleName() + " is open" + forContainer(labels.container()) + limit + ". "
                         + lastTime(status));
+    }
+
+    private static String crowded(AlertStatus status) {
+        AlertLabels labels = status.labels();
+        String advice = labels.recommended().isEmpty()
+                ? ""
+                : " The alert recommends " + labels.setting() + ": " + labels.recommended()
+                        + forContainer(labels.container()) + " there.";
+        return status.alert().ruleName() + " is open for the node, with " + count((long) status.value(), "waiting pod")
+                + "." + (labels.culprit() == null ? "" : " The cause is " + labels.culprit() + "." + advice);
     }
 
     private static String forContainer(@Nullable String name) {
@@ -132,6 +156,7 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
                 null,
                 null,
                 null,
+                null,
                 lead + ". " + reason);
     }
 
@@ -145,7 +170,7 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
 
     private String reason(Problem problem, List<Trigger> triggers) {
         if (triggers.isEmpty()) {
-            return "This kind of problem never alerts.";
+            return "This kind of problem has no alert of its own.";
         }
         Trigger trigger = problem.id().equals(OomKilled.ID) ? triggers.get(0) : triggers.get(triggers.size() - 1);
         if (trigger.terminations() == 1) {
@@ -153,6 +178,10 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
                     requireNonNullElse(problem.time(), now).plusSeconds(60).isAfter(now);
             return trigger.alert().ruleName()
                     + (isNew ? " opens when the agent has its names." : " opens if it happens again.");
+        }
+        if (trigger.alert().joinsVictims()) {
+            return trigger.alert().ruleName() + " opens if other workloads keep a server waiting for "
+                    + duration(trigger.duration()) + ".";
         }
         boolean isMild = !trigger.countsTerminations()
                 && (problem.severity() < trigger.leastSeverity()
@@ -183,6 +212,7 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
                 Known.text(labels.limit()),
                 Known.text(labels.setting()),
                 Known.text(labels.recommended()),
+                labels.culprit(),
                 status.last(),
                 sentence);
     }

@@ -62,7 +62,11 @@ final class NodeDiagnosis {
                 && model.shownContainersOf(pod).stream()
                         .anyMatch(each -> each.name().equals(problem.container())
                                 && !each.observer().isEnough());
-        if (!isEarly) {
+        // A termination has only an estimate, and one answer must not have two values.
+        if (!isEarly
+                || judged(pod.uid(), pod.namespace(), pod.name()).stream()
+                        .anyMatch(end -> end.severity() > 0
+                                && Problem.CPU.equals(end.problem().resource()))) {
             return withValues(problem, pod.namespace(), pod.name(), pod.spec());
         }
         Problem valued = RaiseValues.addTo(

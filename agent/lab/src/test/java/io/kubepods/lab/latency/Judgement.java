@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.alert.AlertLabels;
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.measure.node.NodeModel;
@@ -19,18 +21,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the real agent says after it has watched the counters of a run, repeated for eleven minutes.
+ * What the real agent says after it has watched the counters of a run, repeated for 15 minutes.
  *
  * @param estimate the gauge of the delay by a limit; NaN without a series
  * @param contentionEstimate the gauge of the delay by other work
  * @param hasWarned true if a warning was exported at any time
  * @param advisedMillis the recommended CPU limit; the request in a run with a neighbour
+ * @param alerts those that have opened, by their name
  */
 record Judgement(
         Run run,
@@ -38,9 +44,10 @@ record Judgement(
         double contentionEstimate,
         boolean hasWarned,
         List<Problem> problems,
-        long advisedMillis) {
+        long advisedMillis,
+        Map<String, AlertLabels> alerts) {
     private static final Duration STEP = Duration.ofMillis(100);
-    private static final int STEPS = 6_600;
+    private static final int STEPS = 9_000;
     private static final int STEPS_PER_SCRAPE = 300;
     private static final String POD = PlainNode.podPath(1);
     private static final String CONTAINER = PlainNode.containerPath(1, 1);
@@ -55,13 +62,31 @@ record Judgement(
         return problems.stream().anyMatch(each -> Level.of(each.severity()) != Level.INFO);
     }
 
+    boolean hasAlert() {
+        return !alerts.isEmpty();
+    }
+
+    /** True if an alert or a problem asks for a higher limit. */
+    boolean blamesLimit() {
+        return alerts.containsKey(Alert.THROTTLED.label())
+                || problems.stream()
+                        .flatMap(each -> each.raise().stream())
+                        .anyMatch(each -> each.setting().equals("limits.cpu"));
+    }
+
+    Optional<AlertLabels> nodeAlert() {
+        return Optional.ofNullable(alerts.get(Alert.NODE_CPU_CONTENTION.label()));
+    }
+
     static Judgement of(Run run, Duration tick, Path directory) throws IOException {
         SimulatedNode node = node(run, Files.createTempDirectory(directory, "node"));
-        int phase = (int) (run.neighbourMillis() / 50 + run.requestMillis() / 50)
-                % 10; // ticks do not keep step with the neighbour
+
+        // A row has the counters at the end of its 100 ms. Ticks get the rows of whole seconds, at which the pressure
+        // was read.
+        long start = run.hasPressure() ? node.clock.nanos() - 8 * STEP.toNanos() : 0;
         try (NodeSampler sampler = node.samplerBuilder()
                 .files(real -> (file, offset, into) -> {
-                    String text = counters(run, file, (int) (node.clock.nanos() / STEP.toNanos()) + phase);
+                    String text = counters(run, file, (int) ((node.clock.nanos() - start) / STEP.toNanos()));
                     if (text == null) {
                         return real.read(file, offset, into);
                     }
@@ -69,7 +94,8 @@ record Judgement(
                     return text.length();
                 })
                 .build(Fixtures.pods(node.root))) {
-            boolean hasWarned = watch(node, sampler, tick);
+            Map<String, AlertLabels> alerts = new TreeMap<>();
+            boolean hasWarned = watch(node, sampler, tick, alerts);
             ContainerCpu cpu = sampler.sample(model -> Objects.requireNonNull(model.findPod(PlainNode.uid(1)))
                     .containers()
                     .get(0)
@@ -85,11 +111,13 @@ record Judgement(
                     cpu.contentionDelay().seconds(),
                     hasWarned,
                     problems,
-                    advised(sampler, run));
+                    advised(sampler, run),
+                    alerts);
         }
     }
 
-    private static boolean watch(SimulatedNode node, NodeSampler sampler, Duration tick) {
+    private static boolean watch(
+            SimulatedNode node, NodeSampler sampler, Duration tick, Map<String, AlertLabels> alerts) {
         boolean hasWarned = false;
         long sampleAt = 0;
         for (int step = 0; step <= STEPS; step++) {
@@ -103,6 +131,8 @@ record Judgement(
             if (step % STEPS_PER_SCRAPE == 0) {
                 hasWarned |= sampler.sample(model -> new Reports(sampler).problems()).stream()
                         .anyMatch(each -> each.pod().equals("web") && each.level() != Level.INFO);
+                sampler.sample(model -> new Reports(sampler).alerts())
+                        .forEach(each -> alerts.putIfAbsent(each.labels().alert(), each.labels()));
             }
         }
         return hasWarned;
@@ -127,11 +157,15 @@ record Judgement(
         String level = run.setup().level();
         String period = " " + run.setup().periodMicros() + "\n";
         node.write(
-                POD, "cpu.max", (level.equals("container") || run.hasNeighbour() ? "max" : run.quotaMicros()) + period);
+                POD,
+                "cpu.max",
+                (level.equals("container") || run.quotaMicros() < 0 ? "max" : run.quotaMicros()) + period);
         node.write(
-                CONTAINER, "cpu.max", (level.equals("pod") || run.hasNeighbour() ? "max" : run.quotaMicros()) + period);
+                CONTAINER,
+                "cpu.max",
+                (level.equals("pod") || run.quotaMicros() < 0 ? "max" : run.quotaMicros()) + period);
         node.write(CONTAINER, "cpu.max.burst", run.line().path("burst_usec").asLong(0) + "\n");
-        String limits = run.hasNeighbour() ? "" : ", \"limits\": {\"cpu\": \"" + run.limitMillis() + "m\"}";
+        String limits = run.quotaMicros() < 0 ? "" : ", \"limits\": {\"cpu\": \"" + run.limitMillis() + "m\"}";
         String resources = "\"resources\": {\"requests\": {\"cpu\": \"" + run.requestMillis() + "m\"}" + limits + "},";
         List<String> pods = new ArrayList<>();
         pods.add(level.equals("pod") ? pod(1, "web", resources, "") : pod(1, "web", "", resources));
@@ -158,18 +192,18 @@ record Judgement(
     private static @Nullable String counters(Run run, KernelFile file, int step) {
         String path = file.toString();
         if (path.endsWith(CONTAINER + "/cpu.stat.local") && run.line().has("stalled_usec")) {
-            return "throttled_usec " + repeated(run.line().get("stalled_usec"), step, "") + "\n";
+            return "throttled_usec " + repeated(run, run.line().get("stalled_usec"), step, "") + "\n";
         }
-        if (run.line().has("node_some_usec")) {
+        if (run.hasPressure()) {
             if (path.endsWith("/cgroup/cpu.pressure")) {
-                return pressure(repeated(run.line().get("node_some_usec"), step, ""), 0);
+                return pressure(repeated(run, run.line().get("node_some_usec"), step, ""), 0);
             } else if (path.endsWith(CONTAINER + "/cpu.pressure")) {
                 JsonNode counters = run.line().get("counters");
-                return pressure(repeated(counters, step, "/4"), repeated(counters, step, "/5"));
+                return pressure(repeated(run, counters, step, "/4"), repeated(run, counters, step, "/5"));
             } else if (path.endsWith(NEIGHBOUR + "/cpu.pressure")) {
                 return pressure(0, 0);
             } else if (path.endsWith(NEIGHBOUR + "/cpu.stat")) {
-                return PlainNode.cpuStat(repeated(run.line().get("neighbour_usage_usec"), step, ""), 0, 0, 0);
+                return PlainNode.cpuStat(repeated(run, run.line().get("neighbour_usage_usec"), step, ""), 0, 0, 0);
             }
         }
         JsonNode rows = path.endsWith(POD + "/cpu.stat") ? run.line().get("pod_counters") : null;
@@ -177,10 +211,10 @@ record Judgement(
         return rows == null
                 ? null
                 : PlainNode.cpuStat(
-                        repeated(rows, step, "/0"),
-                        repeated(rows, step, "/1"),
-                        repeated(rows, step, "/2"),
-                        repeated(rows, step, "/3"));
+                        repeated(run, rows, step, "/0"),
+                        repeated(run, rows, step, "/1"),
+                        repeated(run, rows, step, "/2"),
+                        repeated(run, rows, step, "/3"));
     }
 
     private static String pressure(long some, long full) {
@@ -188,9 +222,10 @@ record Judgement(
         return "some" + averages + some + "\nfull" + averages + full + "\n";
     }
 
-    private static long repeated(JsonNode rows, int step, String column) {
-        long ofWholeRun = rows.get(rows.size() - 1).at(column).asLong();
-        return step / rows.size() * ofWholeRun
-                + rows.get(step % rows.size()).at(column).asLong();
+    /** Repeats whole seconds, so that ticks keep step with the recorded reads of the pressure. */
+    private static long repeated(Run run, JsonNode rows, int step, String column) {
+        int length = rows.size() - (run.hasPressure() ? rows.size() % 10 : 0);
+        return step / length * rows.get(length - 1).at(column).asLong()
+                + rows.get(step % length).at(column).asLong();
     }
 }

@@ -2,6 +2,8 @@ package io.kubepods.lab.latency;
 
 import static io.kubepods.lab.latency.LatencyBenchmark.share;
 
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.kubepods.alert.AlertLabels;
 import io.kubepods.lab.latency.ModelServer.Case;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +52,6 @@ class ModelLatencyBenchmark {
             new Case(0, 100, 400),
             new Case(0, 250, 150),
             new Case(0, 400, 2_000),
-            new Case(0, 500, 700),
             new Case(0, 2_000, 1_000));
 
     /** One for each CPU of this machine. */
@@ -98,6 +99,8 @@ class ModelLatencyBenchmark {
                 share(judged, each -> each.run().delay() >= 0.1, Judgement::isWithinFactorOfTwo));
         print("warned from 200 ms", share(judged, each -> each.run().delay() >= 0.2, Judgement::warns));
         print("warned under 100 ms", share(judged, each -> each.run().delay() < 0.1, Judgement::hasWarned));
+        print("alerted from 200 ms", share(judged, each -> each.run().delay() >= 0.2, Judgement::hasAlert));
+        print("alerted under 100 ms", share(judged, each -> each.run().delay() < 0.1, Judgement::hasAlert));
         print("throttling counted as contention", share(judged, each -> true, each -> each.contentionEstimate() > 0));
     }
 
@@ -106,7 +109,23 @@ class ModelLatencyBenchmark {
     void neighbours() throws Exception {
         List<Trial> all = onEach(WITH_NEIGHBOURS, this::neighbours);
         List<Judgement> judged = all.stream().map(Trial::agent).toList();
-        List<Trial> warned = all.stream().filter(each -> each.agent.warns()).toList();
+        List<Trial> alerted = all.stream().filter(each -> each.agent.hasAlert()).toList();
+        print("alerted from 300 ms", share(judged, each -> each.run().delay() >= 0.3, Judgement::hasAlert));
+        print("alerted under 100 ms", share(judged, each -> each.run().delay() < 0.1, Judgement::hasAlert));
+        print(
+                "the alert names the neighbour",
+                count(
+                        alerted,
+                        each -> each.agent
+                                .nodeAlert()
+                                .filter(alert -> "shop/batch".equals(alert.culprit()))
+                                .isPresent()));
+        print(
+                "a harmless limit is blamed",
+                share(
+                        judged,
+                        each -> each.run().limitMillis() > 0 && each.run().delay() >= 0.3,
+                        Judgement::blamesLimit));
         print("warned from 300 ms", share(judged, each -> each.run().delay() >= 0.3, Judgement::warns));
         print("warned under 100 ms", share(judged, each -> each.run().delay() < 0.1, Judgement::hasWarned));
         print(
@@ -116,8 +135,8 @@ class ModelLatencyBenchmark {
                         each -> each.run().delay() >= 0.1 && each.run().delay() <= 2,
                         Judgement::isWithinFactorOfTwo));
         print(
-                "request halves the delay",
-                count(warned, each -> each.cured.delay() <= each.agent.run().delay() / 2));
+                "following the alert halves the delay",
+                count(alerted, each -> each.cured.delay() <= each.agent.run().delay() / 2));
     }
 
     /** Tries three limits between the average use and what is enough. */
@@ -154,12 +173,37 @@ class ModelLatencyBenchmark {
 
     private List<Trial> neighbours(ModelServer server) throws IOException {
         List<Trial> trials = new ArrayList<>();
-        for (Case each : NEIGHBOURS) {
+        long limit = harmlessLimit(server);
+        List<Case> cases = new ArrayList<>(NEIGHBOURS);
+        cases.addAll(List.of(new Case(limit, 100, 1_000), new Case(limit, 200, 1_600)));
+        for (Case each : cases) {
             Run run = server.run(each);
             Judgement agent = Judgement.of(run, TICK, directory);
-            trials.add(new Trial(agent, 0, agent.warns() ? withAdvice(server, agent) : run));
+            trials.add(new Trial(agent, 0, agent.hasAlert() ? afterAlert(server, agent) : run));
         }
         return trials;
+    }
+
+    /** Returns a low limit that delays no request by 100 ms without a neighbour. */
+    private static long harmlessLimit(ModelServer server) throws IOException {
+        long limit = 1_000;
+        while (limit < 1.5 * server.usedMillis()
+                || server.run(Case.limit(limit)).delay() >= 0.1) {
+            limit *= 2;
+        }
+        return limit;
+    }
+
+    /** Sets the limit that the alert recommends for the neighbour. Without one, the alert asks for a higher request. */
+    private static Run afterAlert(ModelServer server, Judgement agent) throws IOException {
+        String limit = agent.nodeAlert().map(AlertLabels::recommended).orElse("");
+        return limit.isEmpty()
+                ? withAdvice(server, agent)
+                : server.run(Case.of(agent.run())
+                        .withNeighbourLimit(new Quantity(limit)
+                                .getNumericalAmount()
+                                .movePointRight(3)
+                                .longValue()));
     }
 
     private static Run withAdvice(ModelServer server, Judgement agent) throws IOException {
@@ -206,7 +250,9 @@ class ModelLatencyBenchmark {
                 agent.advisedMillis(),
                 trial.enoughMillis,
                 trial.cured.delay(),
-                agent.warns() ? "warning" : "");
+                agent.alerts().values().stream()
+                        .map(each -> each.alert() + " " + each.cause() + " " + each.recommended())
+                        .toList());
     }
 
     private static void print(String what, String share) {

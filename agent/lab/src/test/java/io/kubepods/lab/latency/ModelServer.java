@@ -15,20 +15,34 @@ final class ModelServer {
     private final ModelGuest guest;
     private final Path file;
 
-    /** A limit, or a request beside a neighbour. The others are 0. */
-    record Case(long limitMillis, long requestMillis, long neighbourMillis) {
+    /** 0 stands for none. Only a case with a neighbour has a request. */
+    record Case(long limitMillis, long requestMillis, long neighbourMillis, long neighbourLimitMillis) {
+        Case(long limitMillis, long requestMillis, long neighbourMillis) {
+            this(limitMillis, requestMillis, neighbourMillis, 0);
+        }
+
         static Case limit(long millis) {
             return new Case(millis, 0, 0);
         }
 
         static Case of(Run run) {
             return run.hasNeighbour()
-                    ? new Case(0, run.requestMillis(), run.neighbourMillis())
+                    ? new Case(
+                            run.limitMillis(),
+                            run.requestMillis(),
+                            run.neighbourMillis(),
+                            run.line().path("neighbour_limit_millis").asLong(0))
                     : limit(run.limitMillis());
         }
 
         Case withAdvice(long millis) {
-            return limitMillis > 0 ? limit(millis) : new Case(0, millis, neighbourMillis);
+            return neighbourMillis == 0
+                    ? limit(millis)
+                    : new Case(limitMillis == 0 ? 0 : Math.max(limitMillis, millis), millis, neighbourMillis);
+        }
+
+        Case withNeighbourLimit(long millis) {
+            return new Case(limitMillis, requestMillis, neighbourMillis, millis);
         }
     }
 
@@ -66,12 +80,13 @@ final class ModelServer {
     private void record(Case wanted) throws IOException {
         String line = guest.record(String.format(
                 Locale.ROOT,
-                "%s,%d,limit=%d,request=%d,neighbour=%d",
+                "%s,%d,limit=%d,request=%d,neighbour=%d,neighbour-limit=%d",
                 load,
                 seed,
                 wanted.limitMillis,
                 wanted.requestMillis,
-                wanted.neighbourMillis));
+                wanted.neighbourMillis,
+                wanted.neighbourLimitMillis));
         Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 }

@@ -81,6 +81,10 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
         return Math.round(1e3 * quotaMicros / setup.periodMicros);
     }
 
+    boolean hasPressure() {
+        return line.has("node_some_usec");
+    }
+
     boolean hasNeighbour() {
         return line.has("request_millis");
     }
@@ -96,7 +100,8 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
     @Override
     public String toString() {
         String resources = hasNeighbour()
-                ? "request " + requestMillis() + "m, neighbour " + neighbourMillis() + " ms"
+                ? (quotaMicros > 0 ? "limit " + limitMillis() + "m, " : "") + "request " + requestMillis()
+                        + "m, neighbour " + neighbourMillis() + " ms"
                 : limitMillis() + "m";
         return setup.with(resources) + " on " + setup.cpus + " CPUs";
     }

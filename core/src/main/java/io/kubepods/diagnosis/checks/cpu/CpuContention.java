@@ -28,7 +28,7 @@ public final class CpuContention implements Check {
     /** An idle container has no share of waiting. */
     private static final double IDLE_CORES = 0.001;
 
-    /** From 15 on, it has waited for a quarter of the time. A delay alone opens no alert, because most pods of a busy node have one. */
+    /** From 15 on, it has waited for a quarter of the time. A delay alone opens only the alert of the node, because most pods of a busy node have one. */
     public static final Trigger TRIGGER =
             Trigger.after(Alert.CPU_CONTENTION, 14).fromSeverity(15);
 
@@ -43,7 +43,7 @@ public final class CpuContention implements Check {
                         "Raise `requests.cpu`, which decides its share of a busy node, or limit the pods that use more than they request.",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE)
-                .alerts(TRIGGER);
+                .alerts(TRIGGER, Trigger.after(Alert.NODE_CPU_CONTENTION, 8).fromSeverity(TRIGGER.leastSeverity()));
     }
 
     @Override
@@ -84,7 +84,7 @@ public final class CpuContention implements Check {
                 : "by up to about " + HumanUnits.delay(recurring.seconds());
         return Problem.titled("other work on the node delays it " + how)
                 .severity(Math.max(recurring.severity(recurring.seconds()), waitsMuch ? 60 * share : 0))
-                .course(new Course(null, null, waitsMuch))
+                .course(waitsMuch ? Course.UNKNOWN : new Course(recurring.lasted(), null, false, recurring.quietFor()))
                 .evidence(recurring.evidence())
                 .evidence(waitsMuch ? "It waited " + percent(share) + " of the last minute for CPUs." : "")
                 .evidence(BusyNeighbours.inShortages(facts.neighbours()))

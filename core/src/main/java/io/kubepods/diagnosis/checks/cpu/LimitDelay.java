@@ -10,6 +10,7 @@ import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.node.Measurements;
+import io.kubepods.measure.throttling.ContentionDelay;
 import io.kubepods.measure.throttling.Delay;
 import io.kubepods.measure.throttling.DelayEstimator;
 import java.util.Objects;
@@ -45,6 +46,17 @@ final class LimitDelay {
 
     boolean isWarning() {
         return recurring.exists() && (!isJob() || slowdown() >= SLOW_JOB);
+    }
+
+    /** True if the limit only slows the catching up after a wait for neighbours. A higher limit would hardly help. */
+    boolean onlyFollowsNeighbours() {
+        Delay byOthers = facts.measured().cpu().contentionDelay();
+        return facts.end() == null
+                && !isJob()
+                && !isWarning()
+                && !delay.isAtLimit()
+                && byOthers != null
+                && new RecurringDelay(facts, byOthers, ContentionDelay.threshold(facts.delayThreshold())).exists();
     }
 
     private boolean isJob() {

@@ -45,6 +45,9 @@ public final class PodThrottled implements Check {
             return Result.FINE;
         }
         LimitDelay delay = new LimitDelay(facts, pods, "the pod's");
+        if (delay.onlyFollowsNeighbours()) {
+            return Result.FINE;
+        }
         Problem.Builder problem = Throttled.problem(delay, pods, cpu).fix(fix(facts.spec()));
         Measurements sidecar = busySidecar(facts);
         if (sidecar == null) {

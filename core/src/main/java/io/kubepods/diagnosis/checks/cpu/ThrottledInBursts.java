@@ -51,11 +51,15 @@ public final class ThrottledInBursts implements Check {
         boolean isOwnWarning = byOwn != null && byOwn.isWarning();
         if (pods != null) {
             LimitDelay byPod = new LimitDelay(facts, pods, "the pod's");
-            if (byPod.isWarning() || (!isOwnWarning && !isTooEarly && Throttled.hasBurst(cpu, pods))) {
+            if (byPod.isWarning()
+                    || (!isOwnWarning
+                            && !isTooEarly
+                            && !byPod.onlyFollowsNeighbours()
+                            && Throttled.hasBurst(cpu, pods))) {
                 return Result.of(problem(byPod, cpu, pods).fix(PodThrottled.fix(facts.spec())));
             }
         }
-        if (own == null || byOwn == null) {
+        if (own == null || byOwn == null || byOwn.onlyFollowsNeighbours()) {
             return Result.FINE;
         }
         if (isOwnWarning || (!isTooEarly && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS))) {

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 public final class CpuHog implements Check {
+    public static final String ID = "cpu_hog";
+
     private static final double MIN_EXCESS_CORES = 0.25;
     private static final Duration START = Duration.ofMinutes(1);
 
@@ -26,7 +28,7 @@ public final class CpuHog implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                        "cpu_hog",
+                        ID,
                         Scope.POD,
                         "Other pods wait for CPUs, and this pod uses at least twice its request. The excess over its request must be at least 250m, and at least a"
                                 + " quarter of the node's CPU use. A waiting pod can exceed its own request too. It does not count as a victim if its excess is at least half of this pod's excess."

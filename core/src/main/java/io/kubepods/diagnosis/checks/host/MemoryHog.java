@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Objects;
 
 public final class MemoryHog implements Check {
+    public static final String ID = "memory_hog";
+
     private static final long MIN_EXCESS_BYTES = 32 << 20;
 
     /** Of the memory that all pods may use. */
@@ -34,7 +36,7 @@ public final class MemoryHog implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                        "memory_hog",
+                        ID,
                         Scope.POD,
                         "The pod holds at least 50 % more memory than it requests, without page cache. It is the main cause of a memory shortage. Other pods wait for memory now, or were evicted or OOM-killed in the last ten minutes. After an eviction or a kill, the pod is reported even if it has freed the memory.",
                         FIX)

@@ -3,10 +3,12 @@ package io.kubepods.diagnosis.checks.memory;
 import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
@@ -21,7 +23,7 @@ import java.util.Set;
 
 public final class NodeMemoryShort implements Check {
     private static final double MUCH_WAITING = 0.1;
-    private static final double LITTLE_AVAILABLE = 0.1;
+    public static final double LITTLE_AVAILABLE = 0.1;
     private static final long MIN_HOLDER_BYTES = 32 << 20;
     private static final int MAX_HOLDERS = 3;
 
@@ -34,7 +36,8 @@ public final class NodeMemoryShort implements Check {
                                 + " The machine is full, or all pods together have reached their limit.",
                         "Free memory on the node. Give pods requests that cover what they use, and reserve enough for the system.",
                         Set.of(IoWait.class, DiskHog.class, CpuContention.class, ListenOverflows.class))
-                .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE);
+                .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE)
+                .alerts(Trigger.after(Alert.NODE_MEMORY_STALL, 4));
     }
 
     @Override

@@ -1,0 +1,31 @@
+package io.kubepods.lab.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A noisy Deployment beside two web servers on a real cluster. {@code agent/lab/neighbours/guest.sh} has the steps, and ends when the alert has closed. */
+class NeighboursLiveTest {
+    @Test
+    @Timeout(value = 50, unit = TimeUnit.MINUTES)
+    void oneAlertNamesTheNoisyWorkloadAndEndsAfterItsFix() throws IOException, InterruptedException {
+        NodeLab lab = new NodeLab("neighbours");
+        lab.run("cluster", Map.of("IMAGES", lab.packageProduct(), "TIMEOUT", "2700"));
+
+        List<String> alerts = lab.text("scrapes")
+                .lines()
+                .map(line -> line.split(" ", -1)[1])
+                .filter(series -> series.startsWith("kubepods_alert"))
+                .distinct()
+                .filter(series -> series.contains("node_cpu_contention") || series.contains("encoder"))
+                .toList();
+        assertEquals(1, alerts.size(), alerts::toString);
+        assertTrue(alerts.get(0).contains("culprit=\"lab/encoder\""), alerts::toString);
+    }
+}

@@ -1,0 +1,262 @@
+package io.kubepods.agent.alert;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.PlainNode;
+import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.TestPod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The alerts of a node with 16 CPUs whose pods wait for each other. A burst fills the node for one second in every twenty. */
+class CrowdedNodeTest {
+    private static final String SERVICE = "system.slice/backup.service";
+
+    private AlertNode node;
+    private long serviceMicros;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        node = new AlertNode(directory, "verdicts", 30);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private TestPod server(String name, int requestMillis) {
+        return node.runUnlimited("StatefulSet", "shop", name, requestMillis);
+    }
+
+    private TestPod noisy(String name) {
+        return node.runUnlimited("StatefulSet", "media", name, 1_000);
+    }
+
+    /** Returns the value in a burst, and otherwise 0. */
+    private int inBurst(int value) {
+        return node.second() % 20 == 0 ? value : 0;
+    }
+
+    private void pass(int minutes, Runnable second) throws IOException {
+        pass(minutes, () -> 60 + inBurst(900), second);
+    }
+
+    private void pass(int minutes, IntSupplier nodeWaits, Runnable second) throws IOException {
+        node.repeat(60 * minutes, 1, () -> {
+            node.addPressure("", "cpu.pressure", nodeWaits.getAsInt());
+            second.run();
+        });
+    }
+
+    private void assertAlerts(String... expected) {
+        assertEquals(
+                List.of(expected),
+                node.spans().stream()
+                        .map(span -> Stream.of("alert", "pod", "cause", "culprit", "setting", "recommended")
+                                .flatMap(name -> Stream.ofNullable(span.labels().get(name)))
+                                .collect(Collectors.joining(" ")))
+                        .toList());
+    }
+
+    private void assertExplains(String pod, String part) {
+        String text = node.explain(pod);
+        assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void twoPodsOfAWorkloadCountTogetherUntilTheirFix() throws IOException {
+        List<TestPod> servers = List.of(server("web-0", 500), server("api-0", 500));
+        List<TestPod> encoders = List.of(noisy("encoder-0"), noisy("encoder-1"));
+        TestPod larger = noisy("indexer-0");
+        pass(15, () -> {
+            servers.forEach(each -> each.main.run(300, inBurst(600)));
+            encoders.forEach(each -> each.main.run(inBurst(4_400), inBurst(300)));
+            larger.main.run(inBurst(6_000), 0);
+        });
+        assertAlerts("node_cpu_contention workload media/encoder limits.cpu 2200m");
+        assertExplains("web-0", "with 2 waiting pods. The cause is media/encoder.");
+        assertExplains("encoder-0", "KubepodsNodeCpuContention is open");
+        assertEquals("media", node.spans().get(0).labels().get("namespace"));
+        assertEquals("encoder", node.spans().get(0).labels().get("workload"));
+
+        encoders.forEach(each -> each.resize(2_200, 0));
+        pass(20, () -> servers.forEach(each -> each.main.run(300, 5)));
+        assertEquals(1, node.spans().size());
+        assertTrue(node.spans().get(0).to() < 19 * 60);
+    }
+
+    @Test
+    void aSteadyCulpritIsNoVictim() throws IOException {
+        TestPod web = server("web-0", 500);
+        TestPod encoder = noisy("encoder-0");
+        pass(18, () -> 950, () -> {
+            web.main.run(400, 500);
+            encoder.main.run(15_000, 300);
+        });
+
+        assertEquals(
+                List.of("cpu_contention web", "node_cpu_contention encoder"),
+                node.spans().stream()
+                        .map(span -> span.alert() + " " + span.labels().get("workload"))
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void jobsThatComeAndGoAreTheCulprit() throws IOException {
+        TestPod web = server("web-0", 500);
+        pass(1, () -> web.main.run(300, 0));
+        for (int run = 0; run < 6; run++) {
+            TestPod job = node.runUnlimited("Job", "media", "thumbnails-" + run, 1_000);
+            pass(1, () -> {
+                web.main.run(300, inBurst(600));
+                job.main.run(14_000, 0);
+            });
+            job.delete();
+            pass(2, () -> web.main.run(300, 0));
+        }
+
+        assertAlerts("node_cpu_contention workload media/thumbnails limits.cpu 7");
+    }
+
+    @Test
+    void aSystemServiceCanBeTheCulprit() throws IOException {
+        TestPod web = server("web-0", 500);
+        node.node.cgroup(SERVICE);
+        pass(15, () -> {
+            web.main.run(300, inBurst(600));
+            serviceMicros += inBurst(15_000_000);
+            node.node.write(SERVICE, "cpu.stat", PlainNode.cpuStat(serviceMicros, 0, 0, 0));
+        });
+
+        assertAlerts("node_cpu_contention system_service /" + SERVICE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, low_requests, requests.cpu from 0 to",
+        "100, low_requests, requests.cpu from 100m to",
+        "500, node_full, requests.cpu"
+    })
+    void withoutACulpritTheRequestsDecide(int request, String cause, String fix) throws IOException {
+        TestPod web = server("web-0", request);
+        TestPod database = server("db-0", 15_000);
+        pass(15, () -> {
+            web.main.run(300, inBurst(600));
+            database.main.run(inBurst(15_000), 0);
+        });
+
+        assertAlerts("node_cpu_contention " + cause);
+        assertExplains("web-0", fix);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Job, 300, '', 0", "DaemonSet, 5, '', 0", "StatefulSet, 300, cpu_contention, 0", "DaemonSet, 300, '', 1"
+    })
+    void someVictimsOpenNoAlert(String kind, int used, String accepted, int alerts) throws IOException {
+        TestPod victim = node.runUnlimited(kind, "shop", "victim-0", 500);
+        victim.accept(accepted);
+        TestPod encoder = noisy("encoder-0");
+        pass(15, () -> {
+            victim.main.run(used, inBurst(600));
+            encoder.main.run(inBurst(15_000), 0);
+        });
+
+        assertEquals(alerts, node.spans().size());
+    }
+
+    @Test
+    void aNodeFullOfBuildsIsHealthy() throws IOException {
+        List<TestPod> builds = IntStream.range(0, 6)
+                .mapToObj(i -> node.runUnlimited("Job", "ci", "build" + i + "-0", 1_000))
+                .toList();
+        TestPod logs = node.runUnlimited("DaemonSet", "system", "logs-0", 10);
+        pass(20, () -> 950, () -> {
+            builds.forEach(each -> each.main.run(2_600, 400));
+            logs.main.run(5, inBurst(400));
+        });
+
+        assertTrue(node.spans().stream().noneMatch(span -> span.alert().startsWith("node")));
+    }
+
+    @Test
+    void aNodeAtSeventyPercentIsHealthy() throws IOException {
+        List<TestPod> servers = IntStream.range(0, 8)
+                .mapToObj(i -> server("web" + i + "-0", 500))
+                .toList();
+        Random random = new Random(1);
+        pass(20, () -> 200, () -> servers.forEach(each -> each.main.run(1_400, 20 + random.nextInt(100))));
+
+        assertAlerts();
+    }
+
+    @Test
+    void aLongRolloutIsHealthy() throws IOException {
+        TestPod web = server("web-0", 500);
+        pass(1, () -> web.main.run(300, 0));
+        for (int replica = 0; replica < 10; replica++) {
+            TestPod starting = server("api-" + replica, 500);
+            pass(2, () -> {
+                web.main.run(300, inBurst(600));
+                starting.main.run(12_000, 0);
+            });
+        }
+        pass(12, () -> web.main.run(300, 0));
+
+        assertAlerts();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "10, true"})
+    void throttlingAlertsOnlyIfItDoesNotFollowTheWait(int secondsAfterBurst, boolean isLimitTooLow) throws IOException {
+        TestPod web = node.run("shop", "web-0");
+        TestPod encoder = noisy("encoder-0");
+        pass(15, () -> {
+            boolean isThrottled = node.second() % 20 == secondsAfterBurst;
+            web.throttle(isThrottled ? 8 : 0);
+            web.main.addCpuPressure(isThrottled ? 640 : inBurst(900));
+            encoder.main.run(inBurst(14_000), 0);
+        });
+
+        assertEquals(
+                isLimitTooLow ? List.of("node_cpu_contention", "throttled") : List.of("node_cpu_contention"),
+                node.spans().stream().map(AlertNode.Span::alert).sorted().toList());
+        assertEquals(isLimitTooLow, node.explain("web-0").contains("Raise limits.cpu"), node.explain("web-0"));
+    }
+
+    @Test
+    void aPodThatFillsTheMemoryIsNamedForTheStallAndForTheKill() throws IOException {
+        Files.writeString(node.node.procfs.resolve("meminfo"), "MemTotal: 4194304 kB\nMemAvailable: 50000 kB\n");
+        TestPod web = server("web-0", 500);
+        TestPod cache = noisy("cache-0");
+        cache.use(3_840);
+        node.repeat(7 * 60, 1, () -> List.of(web, cache).forEach(each -> each.main.waitForMemory(400)));
+        assertExplains("web-0", "because the node is short of memory");
+        assertAlerts("node_memory_stall workload media/cache requests.memory 3840Mi");
+        assertEquals(1, node.spans().get(0).lastValue());
+
+        node.node.count(PlainNode.containerPath(1, 2), PlainNode.Event.OOM_KILL, 1);
+        node.pass(60);
+        assertEquals(
+                List.of("media/cache-0"),
+                node.spans().stream()
+                        .filter(span -> span.alert().equals("node_oom"))
+                        .map(span -> span.labels().get("culprit"))
+                        .toList());
+    }
+}

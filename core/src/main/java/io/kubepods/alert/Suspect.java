@@ -1,0 +1,115 @@
+package io.kubepods.alert;
+
+import io.kubepods.diagnosis.Alert;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.Consumption;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodResources;
+import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.model.kubelet.Resources;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A workload or a system service, with what it has used while pods waited.
+ *
+ * @param name NAMESPACE/WORKLOAD, or the path of the service's cgroup
+ * @param parts those of running containers first
+ */
+record Suspect(String name, Resource resource, List<Consumption> parts) {
+    /** The furthest above its requests first. */
+    static List<Suspect> all(Stream<Consumption> uses, Resource resource) {
+        return uses
+                .collect(Collectors.groupingBy(
+                        each -> each.pod() == null ? each.name() : nameOf(each.pod()),
+                        TreeMap::new,
+                        Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(each -> new Suspect(each.getKey(), resource, each.getValue()))
+                .sorted(Comparator.comparingDouble(Suspect::excess).reversed())
+                .toList();
+    }
+
+    static String nameOf(Pod pod) {
+        return pod.namespace() + "/" + pod.workload().name();
+    }
+
+    /** Null for a service. */
+    @Nullable
+    Pod pod() {
+        return parts.get(0).pod();
+    }
+
+    double used() {
+        return parts.stream()
+                .mapToDouble(each -> each.presence() * each.amount())
+                .sum();
+    }
+
+    /** The containers of a pod share its request. */
+    double excess() {
+        Map<String, Double> requests = new HashMap<>();
+        Map<List<String>, Double> presences = new HashMap<>();
+        for (Consumption each : parts) {
+            Pod pod = each.pod();
+            if (pod != null) {
+                double presence = presences.merge(List.of(pod.uid(), each.name()), each.presence(), Double::sum);
+                requests.merge(
+                        pod.uid(),
+                        presence
+                                * Math.max(
+                                        0,
+                                        resource.in(PodResources.of(pod.info().spec())
+                                                .requests())),
+                        Math::max);
+            }
+        }
+        return used() - requests.values().stream().mapToDouble(each -> each).sum();
+    }
+
+    /** The labels that send an alert to its owner, with the value to set for its largest container. */
+    AlertLabels labels(Alert alert, String problem) {
+        Pod pod = pod();
+        if (pod == null) {
+            return AlertLabels.ofNode(alert, problem, "system_service", name);
+        }
+        Consumption largest =
+                Collections.max(parts, Comparator.comparingDouble(each -> each.presence() * each.amount()));
+        Resources now = pod.info().spec().container(largest.name()).resources();
+        long limit = resource.limit(now);
+        long used = Math.round(limit > 0 ? Math.min(limit, largest.amount()) : largest.amount());
+        // A higher CPU request would give it even more of this node. A lower memory limit would kill it.
+        boolean isCpu = resource == Resource.CPU;
+        long value = isCpu
+                ? Math.max(resource.request(now), resource.roundDown(used / 2))
+                : Math.min(limit > 0 ? limit : Long.MAX_VALUE, resource.roundUp(used));
+        boolean isChange = value > 0 && (isCpu ? value != limit : value > resource.request(now));
+        String setting = isCpu ? resource.limitName : resource.requestName;
+        return new AlertLabels(
+                alert.label(),
+                pod.namespace(),
+                "",
+                pod.isEphemeral(largest.name()) ? "" : largest.name(),
+                problem,
+                "workload",
+                limit > 0 ? text(limit) : "",
+                isChange ? setting : "",
+                isChange ? text(value) : "",
+                false,
+                pod.workload(),
+                pod.info().labels(),
+                name);
+    }
+
+    private String text(long amount) {
+        return resource == Resource.CPU ? QuantityText.milliCpu(amount) : QuantityText.bytes(amount);
+    }
+}

@@ -1,0 +1,75 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.measure.throttling.ShortageUse;
+import io.kubepods.model.FairShare;
+import io.kubepods.model.kubelet.Pod;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Knows who used the CPUs while containers waited. It includes removed cgroups, because a CronJob's pods are gone most of the time. */
+public final class CpuUsers {
+    private static final int MAX_REMOVED = 64;
+    private static final double MIN_CORES_OF_REMOVED = 0.1;
+    private static final FairShare<User> FAIR =
+            FairShare.byNamespace(each -> each.pod == null ? "" : each.pod.namespace());
+
+    private final ShortageUse waits = new ShortageUse();
+    private final Map<Cgroup, User> services = new LinkedHashMap<>();
+
+    /** The newest first. */
+    private final List<User> removed = new ArrayList<>();
+
+    private long now;
+
+    private record User(@Nullable Pod pod, String name, ShortageUse use, boolean isStart) {}
+
+    /** Call each second, with the longest wait of any container. */
+    public void addWait(long time, double seconds) {
+        now = time;
+        waits.add(now, seconds, 0);
+    }
+
+    /** True if a container has waited for others in the last minutes. */
+    public boolean hasWaits() {
+        return !Double.isNaN(waits.cores(now));
+    }
+
+    public void addService(Cgroup cgroup, ShortageUse use) {
+        services.put(cgroup, new User(null, cgroup.path(), use, false));
+    }
+
+    /** @param container null if the cgroup is none */
+    public void remove(Cgroup cgroup, @Nullable ContainerState container) {
+        removed.addAll(0, (container == null ? Stream.ofNullable(services.remove(cgroup)) : users(container)).toList());
+        removed.removeIf(each -> !(each.use.cores(now) >= MIN_CORES_OF_REMOVED));
+        FAIR.trim(removed, MAX_REMOVED);
+    }
+
+    private static Stream<User> users(ContainerState container) {
+        Pod pod = container.pod().pod();
+        return pod == null
+                ? Stream.empty()
+                : Stream.of(
+                        new User(pod, container.name(), container.cpu().useInShortage(), false),
+                        new User(pod, container.name(), container.cpu().useAtStart(), true));
+    }
+
+    /** The running containers come first. */
+    public List<Consumption> all(List<ContainerState> running) {
+        return Stream.of(running.stream().flatMap(CpuUsers::users), services.values().stream(), removed.stream())
+                .flatMap(each -> each)
+                .filter(each -> each.use.cores(now) >= 0)
+                .map(each -> new Consumption(
+                        each.pod,
+                        each.name,
+                        1e3 * each.use.cores(now),
+                        each.use.weight(now) / waits.weight(now),
+                        each.isStart))
+                .toList();
+    }
+}

@@ -1,0 +1,80 @@
+package io.kubepods.measure.readers;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.CpuUsers;
+import io.kubepods.measure.throttling.ShortageUse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Reads the CPU time of system services while some container is delayed: each second if they are busy, and otherwise every ten seconds. */
+final class ServiceCpuReader {
+    private static final int MAX_SERVICES = 128;
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final CgroupFile[] STAT = {CgroupFile.CPU_STAT};
+
+    private final CgroupReader reader;
+    private final CpuUsers users;
+    private final CgroupSample sample = new CgroupSample();
+    private final List<Service> all = new ArrayList<>();
+
+    private static final class Service {
+        final Cgroup cgroup;
+        final ShortageUse use = new ShortageUse();
+        final BusyTime busy = new BusyTime();
+        long readAt;
+        long usageMicros = Value.ABSENT;
+        double cores = Double.NaN;
+
+        Service(Cgroup cgroup) {
+            this.cgroup = cgroup;
+        }
+    }
+
+    ServiceCpuReader(CgroupReader reader, CpuUsers users) {
+        this.reader = reader;
+        this.users = users;
+    }
+
+    void add(Cgroup cgroup) {
+        if (cgroup.role() == CgroupName.Role.OUTSIDE
+                && all.size() < MAX_SERVICES
+                && MemoryReader.mayBeService(cgroup.path())) {
+            Service service = new Service(cgroup);
+            all.add(service);
+            users.addService(cgroup, service.use);
+        }
+    }
+
+    void remove(Cgroup cgroup) {
+        all.removeIf(each -> each.cgroup == cgroup);
+    }
+
+    void read(long now, double waitedSeconds) {
+        for (int i = 0; i < all.size(); i++) {
+            Service service = all.get(i);
+            if (service.busy.isRecent(now, service.cores)
+                    || service.readAt == 0
+                    || now - service.readAt >= IDLE_NANOS) {
+                read(service, now);
+            }
+            service.use.add(now, waitedSeconds, service.cores);
+        }
+    }
+
+    private void read(Service service, long now) {
+        boolean isRead = MemoryReader.isService(service.cgroup) && reader.readInto(sample, service.cgroup, STAT, now);
+        long usage = isRead ? sample.cpuStat(CpuStat.USAGE_USEC) : Value.ABSENT;
+        service.cores = (usage | service.usageMicros) >= 0
+                ? (usage - service.usageMicros) * 1e3 / (now - service.readAt)
+                : Double.NaN;
+        service.usageMicros = usage;
+        service.readAt = now;
+    }
+}
