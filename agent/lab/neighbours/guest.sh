@@ -16,7 +16,7 @@ deployment() { # NAME REPLICAS REQUEST SCRIPT
     kubectl create -n lab -f -
 }
 server() { # PORT
-  deployment "web$1" 1 10m "mkdir -p /tmp/cgi-bin && cd /tmp && printf '#!/bin/sh\necho\nseq 40000 | gzip\n' >cgi-bin/page && chmod +x cgi-bin/page && exec httpd -f -p $1"
+  deployment "web$1" 1 10m "mkdir -p /tmp/cgi-bin && cd /tmp && printf '#!/bin/sh\necho\nseq 15000 | gzip\n' >cgi-bin/page && chmod +x cgi-bin/page && exec httpd -f -p $1"
   await curl -sf -o /dev/null "localhost:$1/cgi-bin/page"
   curl -s --rate 30/m -w '%{stderr}%{time_total}\n' "localhost:$1/cgi-bin/page?[1-9999]" 2>&1 >/dev/null |
     while read -r seconds; do echo "$EPOCHSECONDS $seconds" >>"$out/latencies"; done &

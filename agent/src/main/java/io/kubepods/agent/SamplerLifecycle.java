@@ -133,7 +133,7 @@ public final class SamplerLifecycle implements AutoCloseable {
     /** Reads the node, saves the state if it has changed, and reports what has ended. */
     public void tick() {
         sampler.tick();
-        reports.catchUpOnAlerts();
+
         if (saver != null) {
             saver.saveChanges(clock.getAsLong());
         }
@@ -143,6 +143,7 @@ public final class SamplerLifecycle implements AutoCloseable {
         if (verdicts != null) {
             verdicts.tick(ends, clock.getAsLong());
         }
+        reports.catchUpOnAlerts();
     }
 
     /** An OOM kill gets a second line only to name those that filled the node. */

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Joins the harms of the pods that wait for one resource of their node into one harm, which names the cause. */
 public final class CrowdedNode {
+    public static final String LOW_REQUESTS = "low_requests";
+
     /** A culprit's use above its requests is at least this share of all use. */
     private static final double LEAST_SHARE = 0.1;
 
@@ -34,6 +36,9 @@ public final class CrowdedNode {
 
     /** A suspect with this share of another one's excess is about as much to blame. */
     private static final double ALIKE = 0.5;
+
+    /** A workload that waits is only a victim if another one uses so many times as much. A limit would starve it. */
+    private static final double MUCH_MORE = 1.5;
 
     /** A log shipper or an exporter uses less, and no client waits for it. */
     private static final double IDLE_CORES = 0.02;
@@ -68,26 +73,24 @@ public final class CrowdedNode {
         double ofStarts = Suspect.all(uses.stream().filter(CrowdedNode::isStartOfServer), resource).stream()
                 .mapToDouble(each -> Math.max(0, each.excess()))
                 .sum();
-        List<Suspect> suspects = suspects(uses, total, ofStarts);
-        List<Victim> others =
-                victims.stream().filter(victim -> !isAmong(victim, suspects)).toList();
-        boolean delaysItself =
-                others.isEmpty() && suspects.stream().mapToDouble(Suspect::used).sum() >= total / 2;
-        if (others.isEmpty() && !delaysItself) { // they exceed their requests, but others use most of the node
-            harms.add(harm(victims, null));
+        Suspect culprit = culprit(uses, victims, total, ofStarts);
+        lastCulprit = culprit == null ? "" : culprit.name();
+        if (culprit == null) {
+            boolean isRollout = ofStarts > LEAST_SHARE * total;
+            if (!isRollout) {
+                harms.add(harm(victims, null));
+            }
             return;
         }
-        Suspect culprit = suspects.stream()
-                .filter(each -> !isAccepted(each))
-                .min(Comparator.comparing(each -> !each.name().equals(lastCulprit)))
-                .orElse(null);
-        lastCulprit = culprit == null ? "" : culprit.name();
-        boolean isRollout = suspects.isEmpty() && ofStarts > LEAST_SHARE * total;
-        if (!others.isEmpty() && !isRollout) {
-            harms.add(harm(others, culprit));
-            if (resource == Resource.CPU) {
-                harms.removeIf(harm -> harm.trigger().alert() == Alert.CPU_CONTENTION && isOfCulprit(harm.labels()));
-            }
+        List<Victim> others = victims.stream()
+                .filter(victim -> !culprit.includes(victim.pod.namespace(), victim.pod.workload()))
+                .toList();
+        if (!others.isEmpty()) {
+            harms.add(harm(others, isAccepted(culprit) ? null : culprit));
+            String problem = others.get(0).harm.labels().problem();
+            harms.removeIf(harm -> !harm.podUid().isEmpty()
+                    && harm.labels().problem().equals(problem)
+                    && culprit.includes(harm.labels().namespace(), harm.labels().workload()));
         }
     }
 
@@ -118,21 +121,20 @@ public final class CrowdedNode {
         return use.isStart() && use.pod() != null && !use.pod().workload().runsToCompletion();
     }
 
-    /** Returns the worst one, and those that are about as bad. */
-    private List<Suspect> suspects(List<Consumption> uses, double total, double ofStarts) {
-        List<Suspect> large = Suspect.all(uses.stream().filter(each -> !isStartOfServer(each)), resource).stream()
+    private @Nullable Suspect culprit(List<Consumption> uses, List<Victim> victims, double total, double ofStarts) {
+        List<Suspect> all = Suspect.all(uses.stream().filter(each -> !isStartOfServer(each)), resource);
+        double most = all.stream().mapToDouble(Suspect::used).max().orElse(0);
+        List<Suspect> large = all.stream()
                 .filter(each -> each.excess() > (each.pod() == null ? LEAST_SHARE_OF_SERVICE : LEAST_SHARE) * total)
+                .filter(each -> MUCH_MORE * each.used() > most
+                        || victims.stream()
+                                .noneMatch(victim -> each.includes(victim.pod.namespace(), victim.pod.workload())))
                 .toList();
         double worst = Math.max(ofStarts, large.isEmpty() ? 0 : large.get(0).excess());
-        return large.stream().filter(each -> each.excess() >= ALIKE * worst).toList();
-    }
-
-    private static boolean isAmong(Victim victim, List<Suspect> suspects) {
-        return suspects.stream().anyMatch(each -> each.name().equals(Suspect.nameOf(victim.pod)));
-    }
-
-    private boolean isOfCulprit(AlertLabels labels) {
-        return lastCulprit.equals(labels.namespace() + "/" + labels.workload().name());
+        return large.stream()
+                .filter(each -> each.excess() >= ALIKE * worst)
+                .min(Comparator.comparing(each -> !each.name().equals(lastCulprit)))
+                .orElse(null);
     }
 
     private boolean isAccepted(Suspect suspect) {
@@ -169,7 +171,7 @@ public final class CrowdedNode {
                                         .requests()
                                         .cpuMillis());
         AlertLabels labels = culprit == null
-                ? AlertLabels.ofNode(alert, problem, requestTooLittle ? "low_requests" : "node_full")
+                ? AlertLabels.ofNode(alert, problem, requestTooLittle ? LOW_REQUESTS : "node_full")
                 : culprit.labels(alert, problem);
         List<Course> courses = victims.stream().map(each -> each.harm.course()).toList();
         Course course = new Course(

@@ -120,7 +120,9 @@ final class LastingAlert implements AlertMachine {
 
     @Override
     public boolean isDue() {
+        boolean mayBeOver = key.alert().joinsVictims() && course().quietFor().toMinutes() > 1;
         return state == State.PENDING
+                && !mayBeOver
                 && lasted().compareTo(requireNonNull(harm).trigger().duration()) >= 0;
     }
 

@@ -1,5 +1,7 @@
 package io.kubepods.alert;
 
+import static java.util.Objects.requireNonNull;
+
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Consumption;
@@ -7,6 +9,7 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.kubelet.Resources;
+import io.kubepods.model.kubelet.Workload;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,14 +24,15 @@ import org.jspecify.annotations.Nullable;
  * A workload or a system service, with what it has used while pods waited.
  *
  * @param name NAMESPACE/WORKLOAD, or the path of the service's cgroup
- * @param parts those of running containers first
  */
 record Suspect(String name, Resource resource, List<Consumption> parts) {
     /** The furthest above its requests first. */
     static List<Suspect> all(Stream<Consumption> uses, Resource resource) {
         return uses
                 .collect(Collectors.groupingBy(
-                        each -> each.pod() == null ? each.name() : nameOf(each.pod()),
+                        each -> each.pod() == null
+                                ? each.name()
+                                : nameOf(each.pod().namespace(), each.pod().workload()),
                         TreeMap::new,
                         Collectors.toList()))
                 .entrySet()
@@ -38,14 +42,23 @@ record Suspect(String name, Resource resource, List<Consumption> parts) {
                 .toList();
     }
 
-    static String nameOf(Pod pod) {
-        return pod.namespace() + "/" + pod.workload().name();
+    /** Each Job of a CI system has a name of its own, so the Jobs of a namespace count together. */
+    private static String nameOf(String namespace, Workload workload) {
+        return namespace + "/" + (workload.kind().equals("Job") ? "*" : workload.name());
+    }
+
+    boolean includes(String namespace, Workload workload) {
+        return name.equals(nameOf(namespace, workload));
     }
 
     /** Null for a service. */
     @Nullable
     Pod pod() {
-        return parts.get(0).pod();
+        return largest().pod();
+    }
+
+    private Consumption largest() {
+        return Collections.max(parts, Comparator.comparingDouble(each -> each.presence() * each.amount()));
     }
 
     double used() {
@@ -81,11 +94,13 @@ record Suspect(String name, Resource resource, List<Consumption> parts) {
         if (pod == null) {
             return AlertLabels.ofNode(alert, problem, "system_service", name);
         }
-        Consumption largest =
-                Collections.max(parts, Comparator.comparingDouble(each -> each.presence() * each.amount()));
+        Consumption largest = largest();
+        boolean areSeveralJobs = parts.stream()
+                .anyMatch(each -> each.amount() > largest.amount() / 4
+                        && !requireNonNull(each.pod()).workload().equals(pod.workload()));
         Resources now = pod.info().spec().container(largest.name()).resources();
         long limit = resource.limit(now);
-        long used = Math.round(limit > 0 ? Math.min(limit, largest.amount()) : largest.amount());
+        long used = Math.min(limit > 0 ? limit : Long.MAX_VALUE, Math.round(largest.amount()));
         // A higher CPU request would give it even more of this node. A lower memory limit would kill it.
         boolean isCpu = resource == Resource.CPU;
         long value = isCpu
@@ -97,16 +112,16 @@ record Suspect(String name, Resource resource, List<Consumption> parts) {
                 alert.label(),
                 pod.namespace(),
                 "",
-                pod.isEphemeral(largest.name()) ? "" : largest.name(),
+                areSeveralJobs || pod.isEphemeral(largest.name()) ? "" : largest.name(),
                 problem,
                 "workload",
-                limit > 0 ? text(limit) : "",
+                limit > 0 && !areSeveralJobs ? text(limit) : "",
                 isChange ? setting : "",
                 isChange ? text(value) : "",
                 false,
-                pod.workload(),
+                areSeveralJobs ? new Workload("Job", "") : pod.workload(),
                 pod.info().labels(),
-                name);
+                areSeveralJobs ? name : pod.namespace() + "/" + pod.workload().name());
     }
 
     private String text(long amount) {

@@ -78,7 +78,7 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
 
     static String withoutProblem(List<AlertReport> alerts, String ifHealthy) {
         return alerts.stream().anyMatch(AlertReport::isOpen)
-                ? "Nothing is wrong at this moment, but an alert is still open."
+                ? "The pod has no problem at this moment, but an alert is open."
                 : ifHealthy;
     }
 

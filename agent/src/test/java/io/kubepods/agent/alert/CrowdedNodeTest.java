@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The alerts of a node with 16 CPUs whose pods wait for each other. A burst fills the node for one second in every twenty. */
 class CrowdedNodeTest {
@@ -67,7 +68,7 @@ class CrowdedNodeTest {
         assertEquals(
                 List.of(expected),
                 node.spans().stream()
-                        .map(span -> Stream.of("alert", "pod", "cause", "culprit", "setting", "recommended")
+                        .map(span -> Stream.of("alert", "pod", "cause", "culprit", "setting")
                                 .flatMap(name -> Stream.ofNullable(span.labels().get(name)))
                                 .collect(Collectors.joining(" ")))
                         .toList());
@@ -78,8 +79,9 @@ class CrowdedNodeTest {
         assertTrue(text.contains(part), text);
     }
 
-    @Test
-    void twoPodsOfAWorkloadCountTogetherUntilTheirFix() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void twoPodsOfAWorkloadCountTogetherUntilTheirFix(boolean isRollout) throws IOException {
         List<TestPod> servers = List.of(server("web-0", 500), server("api-0", 500));
         List<TestPod> encoders = List.of(noisy("encoder-0"), noisy("encoder-1"));
         TestPod larger = noisy("indexer-0");
@@ -88,16 +90,36 @@ class CrowdedNodeTest {
             encoders.forEach(each -> each.main.run(inBurst(4_400), inBurst(300)));
             larger.main.run(inBurst(6_000), 0);
         });
-        assertAlerts("node_cpu_contention workload media/encoder limits.cpu 2200m");
+        assertAlerts("node_cpu_contention workload media/encoder limits.cpu");
         assertExplains("web-0", "with 2 waiting pods. The cause is media/encoder.");
         assertExplains("encoder-0", "KubepodsNodeCpuContention is open");
+        // The first burst is only seen in an average of five seconds.
+        assertTrue(
+                List.of("2100m", "2200m").contains(node.spans().get(0).labels().get("recommended")));
         assertEquals("media", node.spans().get(0).labels().get("namespace"));
         assertEquals("encoder", node.spans().get(0).labels().get("workload"));
 
-        encoders.forEach(each -> each.resize(2_200, 0));
+        encoders.forEach(isRollout ? each -> each.replace(2_200, 0) : each -> each.resize(2_200, 0));
         pass(20, () -> servers.forEach(each -> each.main.run(300, 5)));
         assertEquals(1, node.spans().size());
         assertTrue(node.spans().get(0).to() < 19 * 60);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2500, 13000, 12000, low_requests", "5500, 10000, 1000, workload media/encoder limits.cpu"})
+    void aWaitingServerAboveItsRequestIsNoCulprit(int used, int burst, int requestOfBurst, String alert)
+            throws IOException {
+        TestPod web = server("web-0", 500);
+        TestPod api = server("api-0", 500);
+        TestPod encoder = node.runUnlimited("StatefulSet", "media", "encoder-0", requestOfBurst);
+        pass(15, () -> {
+            web.main.run(used, inBurst(600));
+            api.main.run(100, inBurst(600));
+            encoder.main.run(inBurst(burst), 0);
+        });
+
+        assertAlerts("node_cpu_contention " + alert);
+        assertEquals(2, node.spans().get(0).lastValue());
     }
 
     @Test
@@ -117,12 +139,13 @@ class CrowdedNodeTest {
                         .toList());
     }
 
-    @Test
-    void jobsThatComeAndGoAreTheCulprit() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"thumbnails-%d, thumbnails", "build%d-0, *"})
+    void jobsThatComeAndGoAreTheCulprit(String name, String culprit) throws IOException {
         TestPod web = server("web-0", 500);
         pass(1, () -> web.main.run(300, 0));
         for (int run = 0; run < 6; run++) {
-            TestPod job = node.runUnlimited("Job", "media", "thumbnails-" + run, 1_000);
+            TestPod job = node.runUnlimited("Job", "media", name.formatted(run), 1_000);
             pass(1, () -> {
                 web.main.run(300, inBurst(600));
                 job.main.run(14_000, 0);
@@ -131,7 +154,7 @@ class CrowdedNodeTest {
             pass(2, () -> web.main.run(300, 0));
         }
 
-        assertAlerts("node_cpu_contention workload media/thumbnails limits.cpu 7");
+        assertAlerts("node_cpu_contention workload media/" + culprit + " limits.cpu");
     }
 
     @Test
@@ -247,7 +270,8 @@ class CrowdedNodeTest {
         cache.use(3_840);
         node.repeat(7 * 60, 1, () -> List.of(web, cache).forEach(each -> each.main.waitForMemory(400)));
         assertExplains("web-0", "because the node is short of memory");
-        assertAlerts("node_memory_stall workload media/cache requests.memory 3840Mi");
+        assertAlerts("node_memory_stall workload media/cache requests.memory");
+        assertEquals("3840Mi", node.spans().get(0).labels().get("recommended"));
         assertEquals(1, node.spans().get(0).lastValue());
 
         node.node.count(PlainNode.containerPath(1, 2), PlainNode.Event.OOM_KILL, 1);

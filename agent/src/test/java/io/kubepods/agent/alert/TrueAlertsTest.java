@@ -208,6 +208,18 @@ class TrueAlertsTest {
     }
 
     @Test
+    void anAlertSurvivesAReportJustAfterThePodsHaveArrived() throws IOException {
+        node.repeat(1, MINUTE, calm(node.run("shop", "api-0"))::oomKill);
+        node.agent.stop();
+        node.setApiUp(false);
+        node.startAgent();
+        node.pass(MINUTE);
+        node.setApiUp(true);
+
+        assertEquals(1, new Reports(node.agent.sampler()).node().alerts().size());
+    }
+
+    @Test
     void acceptedKillsStayAcceptedAfterTheirPodIsDeleted() throws IOException {
         TestPod api = calm(node.run("shop", "api-0"));
         api.accept("oom_killed");

@@ -26,7 +26,12 @@ public final class CpuUsers {
 
     private long now;
 
-    private record User(@Nullable Pod pod, String name, ShortageUse use, boolean isStart) {}
+    private record User(@Nullable Pod pod, String name, ShortageUse use, boolean isStart) {
+        /** A server that was deleted or replaced is not to blame any more. */
+        boolean outlivesItsCgroup() {
+            return pod == null || isStart || pod.workload().runsToCompletion();
+        }
+    }
 
     /** Call each second, with the longest wait of any container. */
     public void addWait(long time, double seconds) {
@@ -46,7 +51,7 @@ public final class CpuUsers {
     /** @param container null if the cgroup is none */
     public void remove(Cgroup cgroup, @Nullable ContainerState container) {
         removed.addAll(0, (container == null ? Stream.ofNullable(services.remove(cgroup)) : users(container)).toList());
-        removed.removeIf(each -> !(each.use.cores(now) >= MIN_CORES_OF_REMOVED));
+        removed.removeIf(each -> !each.outlivesItsCgroup() || !(each.use.cores(now) >= MIN_CORES_OF_REMOVED));
         FAIR.trim(removed, MAX_REMOVED);
     }
 
@@ -59,7 +64,6 @@ public final class CpuUsers {
                         new User(pod, container.name(), container.cpu().useAtStart(), true));
     }
 
-    /** The running containers come first. */
     public List<Consumption> all(List<ContainerState> running) {
         return Stream.of(running.stream().flatMap(CpuUsers::users), services.values().stream(), removed.stream())
                 .flatMap(each -> each)

@@ -7,10 +7,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.alert.AlertLabels;
 import io.kubepods.alert.AlertStatus;
+import io.kubepods.alert.CrowdedNode;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.measure.Known;
@@ -42,6 +44,7 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
         List<AlertStatus> open = own.stream().filter(AlertReporter::isOpen).toList();
         Stream<AlertReport> missing = pod.problems().stream()
                 .filter(problem -> problem.severity() >= Problem.WARNING
+                        && !problem.has(Trait.HARMS_NODE)
                         && open.stream().noneMatch(each -> isAbout(each, problem)))
                 .map(problem -> missing(pod, problem, own));
         return Stream.concat(
@@ -94,12 +97,21 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
 
     private static String crowded(AlertStatus status) {
         AlertLabels labels = status.labels();
-        String advice = labels.recommended().isEmpty()
-                ? ""
-                : " The alert recommends " + labels.setting() + ": " + labels.recommended()
-                        + forContainer(labels.container()) + " there.";
-        return status.alert().ruleName() + " is open for the node, with " + count((long) status.value(), "waiting pod")
-                + "." + (labels.culprit() == null ? "" : " The cause is " + labels.culprit() + "." + advice);
+        String open = status.alert().ruleName() + " is open for the node, with "
+                + count((long) status.value(), "waiting pod") + ". ";
+        if (labels.culprit() == null) {
+            return open
+                    + (labels.cause().equals(CrowdedNode.LOW_REQUESTS)
+                            ? "Their requests are too low."
+                            : "The node is too full.");
+        }
+        String value = labels.setting() + ": " + labels.recommended() + forContainer(labels.container());
+        String advice = status.alert() == Alert.NODE_MEMORY_STALL
+                ? " If it has no leak, set " + value + "."
+                : " If its work can wait, set " + value
+                        + ", and accept the problem throttled. Raising its request instead helps only if that moves pods to other nodes.";
+        return open + "The cause is " + labels.culprit() + "."
+                + (labels.recommended().isEmpty() ? "" : advice);
     }
 
     private static String forContainer(@Nullable String name) {

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -156,8 +157,19 @@ public final class ProblemTracker {
         return tracked.values().stream().flatMap(pod -> pod.harms.stream()).toList();
     }
 
+    /** After a restart, only its records may have the pod's names yet. Without its harms, its alerts would count as cured. */
     private void findHarms(Subject subject, List<Problem> problems, NodeDiagnosis node, Instant time) {
-        PodHarms harms = new PodHarms(subject.uid, subject.namespace, subject.name, pods.apply(subject.uid), time);
+        Optional<Termination> named = subject.namespace.isEmpty()
+                ? node.ends().stream()
+                        .filter(end -> end.podUid().equals(subject.uid))
+                        .findFirst()
+                : Optional.empty();
+        PodHarms harms = new PodHarms(
+                subject.uid,
+                named.map(Termination::namespace).orElse(subject.namespace),
+                named.map(Termination::pod).orElse(subject.name),
+                pods.apply(subject.uid),
+                time);
         subject.tracked.harms = node.harms(harms, problems, subject.state);
     }
 

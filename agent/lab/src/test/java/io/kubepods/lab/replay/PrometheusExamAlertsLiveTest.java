@@ -32,14 +32,21 @@ class PrometheusExamAlertsLiveTest {
     /** The exam deletes this pod before its second kill is scraped. Only a classic alert begins for a deleted pod. */
     private static final String DELETED = "throttled-until-probe-fails";
 
+    /** The classic alert takes this pod for a victim. The portable one names it as the culprit, which takes longer. */
+    private static final String CULPRIT = "resized-after-throttling";
+
+    /** In this wave, a system service on the exam's one CPU keeps delaying HAProxy by 300 to 750 ms. */
+    private static final String CROWDED_WAVE = "slow-healthy-aside";
+
     private static final String CLASSIC = "min by (namespace) ("
-            + SimulatedRuler.firing("min", "alert='', severity!='info', namespace!='" + DELETED + "'") + ")";
+            + SimulatedRuler.firing("min", "alert='', severity!='info', namespace!~'" + DELETED + "|" + CULPRIT + "'")
+            + ")";
 
     /** Twins and healthy programs that have real trouble in their recordings. */
     private static final Set<String> HARMED = Set.of(
             "oom-again-after-raise-twin", // is OOM-killed once, before its limit is raised
             "redis-bound-in-config-file", // has over 40 pauses of 150 to 240 ms under its CPU limit
-            "resized-after-throttling", // waits a quarter of the time for the CPUs of the exam's node
+            "resized-after-throttling", // makes the others wait for the one CPU of the exam's node
             "leak-of-an-hour",
             "files-grow-for-an-hour");
 
@@ -71,7 +78,10 @@ class PrometheusExamAlertsLiveTest {
 
         deliver(scrapes).forEach((namespace, messages) -> {
             boolean isHealthy = wave.isHealthyWave() || namespace.endsWith("-twin");
-            assertTrue(!isHealthy || HARMED.contains(namespace), namespace + " has got " + messages);
+            boolean isCrowded = namespace.isEmpty()
+                    && wave.file().endsWith(CROWDED_WAVE + ".zip")
+                    && messages.get(0).equals("node_cpu_contention");
+            assertTrue(!isHealthy || isCrowded || HARMED.contains(namespace), namespace + " has got " + messages);
             assertTrue(String.join(", ", messages).matches(MESSAGES), namespace + " has got " + messages);
         });
         ruler.expect("%1$s unless %2$s <= %1$s".formatted(CLASSIC, PORTABLE));
