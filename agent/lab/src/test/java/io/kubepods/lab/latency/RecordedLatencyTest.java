@@ -82,6 +82,16 @@ class RecordedLatencyTest {
         assertFalse(judgeModel("collector", run -> run.requestMillis() == 2_000).hasWarned());
     }
 
+    /** Without the neighbour, its limit of two cores delays no request by 100 ms. */
+    @Test
+    void catchingUpAfterANeighbourDoesNotBlameTheLimit() throws IOException {
+        Judgement agent = judgeFirst("both.jsonl.gz", "web", Run::hasNeighbour);
+
+        assertTrue(agent.estimate() > 0.15);
+        assertFalse(agent.blamesLimit());
+        assertEquals("shop/batch", agent.nodeAlert().orElseThrow().culprit());
+    }
+
     private Judgement judgeModel(String load, Predicate<Run> which) throws IOException {
         return judgeFirst("models.jsonl.gz", load, which);
     }
