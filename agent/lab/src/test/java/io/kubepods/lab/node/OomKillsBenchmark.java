@@ -180,6 +180,13 @@ class OomKillsBenchmark {
                 .filter(each -> each.path("name").asString().equals(container))
                 .findFirst()
                 .orElse(pod.path("spec"));
+        // The cgroup of a pod with one container has that container's limit.
+        JsonNode containers = pod.at("/spec/containers");
+        if (container.isEmpty()
+                && containers.size() == 1
+                && pod.at("/spec/initContainers").isEmpty()) {
+            own = containers.get(0);
+        }
         String limit = own.at("/resources/limits/memory")
                 .asString(pod.at("/spec/resources/limits/memory").asString(""));
         return (container.isEmpty() || container.startsWith("victim"))
