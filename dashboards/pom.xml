@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kubepods-dashboards</artifactId>
   <name>kubepods-dashboards</name>
-  <description>Generates the dashboards for Grafana. Not part of the jar.</description>
+  <description>Generates the dashboards for Grafana, and the alerting rules. Not part of the jar.</description>
 
   <dependencies>
     <dependency>

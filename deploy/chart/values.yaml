@@ -10,7 +10,7 @@ metrics:
   # lean       those of the supplied dashboards and rules, about a third
   # alerts     those of the supplied alerts
   # essential  throttling, working set, OOM kills and problems, about ten series for each pod
-  # verdicts   only the open alerts and the agent's health. It needs prometheusRule.alerts=portable
+  # verdicts   only the open alerts and the agent's health. It needs prometheusRule.alerts=workloads or portable
   profile: full
   # Metrics to add to the profile, for example [kubepods_pod_tcp_*, container_oom_events_total].
   include: []
@@ -18,6 +18,9 @@ metrics:
 throttle:
   # A CPU limit that keeps delaying work by this long is a warning, and fires KubepodsThrottledTooLong. 100ms to 30s. Default: 150ms.
   delayThreshold: ""
+memory:
+  # A working set above this share of its limit fires KubepodsMemoryNearLimit. 50% to 100%. Default: 95%. The classic alerts ignore it.
+  threshold: ""
 
 image:
   # Added before the repository, for example registry.example.com.
@@ -223,8 +226,9 @@ prometheus: {}
 prometheusRule:
   # Create a PrometheusRule with the rules of deploy/rules.
   enabled: false
-  # portable  the agent decides when to alert. These rules also load in hosted services. Choose them for a new installation
-  # classic   the rules compute the alerts from the metrics
+  # workloads  one alert for each workload and container. Choose them for a new installation
+  # portable   the same alerts, but one for each pod
+  # classic    older rules, which compute the alerts from the metrics
   alerts: classic
   # Default: the agent's namespace.
   namespace: ""
@@ -232,10 +236,15 @@ prometheusRule:
   labels: {}
   # Alerts to leave out, for example [KubepodsCpuContention] or {KubepodsCpuContention: true}.
   disabled: null
-  # Other thresholds of the classic alerts, for example {KubepodsThrottled: 0.5}. deploy/rules/README.md says what each one means.
+  # Other thresholds of the classic alerts, for example {KubepodsThrottled: 0.5}. deploy/rules/CLASSIC.md says what each one means.
   thresholds: {}
   # Fixed severities, for example {KubepodsThrottledTooLong: info, KubepodsOom: critical}.
   severities: {}
+  # The waiting time, severity and labels of single alerts, for example {KubepodsThrottledTooLong: {for: 20m, severity: info, labels: {channel: cpu}}}.
+  # With the alerts by workload, a waiting time needs Prometheus 2.42 or later.
+  customRules: {}
+  # Your own rules, as in a rule file. Helm leaves their templates unchanged.
+  additionalRules: []
   # Labels to add to every alert, for example {environment: production}. A label severity replaces that of all alerts, except for those in severities.
   additionalRuleLabels: {}
   # Alert only on pods of these namespaces, for example [shop, team-*]. [] means all. Alerts about nodes and agents stay.

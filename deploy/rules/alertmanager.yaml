@@ -2,17 +2,18 @@
 route:
   receiver: platform # alerts about nodes and agents, and about pods of no known team
   group_by: [cluster, namespace, workload_kind, workload, severity] # a new alert in a group that has been sent waits for group_interval
+  repeat_interval: 12h
   routes:
-  - {matchers: [severity = critical, 'pod = ""'], group_by: [cluster, instance, alertname]}
+  - {matchers: [severity = critical, 'pod = ""', 'workload = ""'], group_by: [cluster, instance, alertname]}
   - {matchers: [label_team = checkout], receiver: checkout}
   - {matchers: [label_team = search], receiver: search}
 
-# Leaves out a symptom while its pod has the alert that says more.
+# Leaves out a symptom while its workload or pod has the alert that says more.
 inhibit_rules:
 - source_matchers: [alertname = KubepodsOomLoop]
   target_matchers: [alertname = KubepodsOom]
-  equal: [cluster, namespace, pod, container]
-# The rest is for the classic alerts, which have no label alert. The agent does this itself for the portable ones.
+  equal: [cluster, namespace, workload_kind, workload, pod, container]
+# The rest is for the classic alerts, which have no label alert. The agent does this itself for the other ones.
 - source_matchers: [alertname = KubepodsProblem, 'problem =~ ".*_failed|.*killed|error|exited|not_running"']
   target_matchers: ['alertname =~ "KubepodsOom|KubepodsNodeOomVictim|KubepodsRestartsWhileThrottled"']
   equal: [cluster, namespace, pod]

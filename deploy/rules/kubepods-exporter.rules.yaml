@@ -1,4 +1,4 @@
-# The recording rules for the dashboards, and the classic alerts. These alerts get no new features: portable.rules.yaml has their successors.
+# The recording rules for the dashboards, and the classic alerts. These alerts get no new features: workloads.rules.yaml has their successors.
 # README.md describes each alert; kubepods-exporter.test.yaml has cases for `promtool test rules`.
 # Scrape with honor_labels, so that namespace, pod and container name the measured container and not the agent. Groups run side by side, so a slow
 # one does not delay the others.

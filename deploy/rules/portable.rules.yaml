@@ -1,6 +1,6 @@
-# Alerts for any store that speaks PromQL. README.md describes each. The agent decides when a problem deserves a message, and exports kubepods_alert
-# for that long. The range bridges a restart of the agent, and samples that arrive late. Without honor_labels, a pod's
-# namespace is in exported_namespace, and KubepodsLabelsOverridden says so.
+# The alerts of workloads.rules.yaml, but one for each pod. Load only one of the two files. README.md describes each.
+# The agent decides when a problem deserves a message, and exports kubepods_alert for that long.
+# Generated from AlertTable.java by ./mvnw test -pl dashboards -am -Dgolden.update
 groups:
 - name: kubepods-exporter.portable
   rules:
@@ -43,7 +43,7 @@ groups:
     expr: last_over_time(kubepods_alert{alert="evicted", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
-      summary: The kubelet of {{ or $labels.node $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }}.
+      summary: 'The kubelet of {{ or $labels.node $labels.instance }} has evicted {{ $labels.namespace }}/{{ $labels.pod }}.'
       description: >-
         {{ if eq $labels.resource "ephemeral-storage" }}It exceeded a storage limit, or the node was short of disk space.
         {{- else if eq $labels.resource "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{ end }}
@@ -76,7 +76,7 @@ groups:
     expr: last_over_time(kubepods_alert{alert="throttled", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
-      summary: A CPU limit keeps delaying the work of {{ $labels.namespace }}/{{ $labels.pod }}.
+      summary: 'A CPU limit keeps delaying the work of {{ $labels.namespace }}/{{ $labels.pod }}.'
       description: >-
         Container {{ $labels.container }} waits for a CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}
         {{- if gt $value 0.0 }}, up to about {{ $value | humanizeDuration }} at a time{{ else }} all the time{{ end }}.
@@ -111,7 +111,7 @@ groups:
     expr: last_over_time(kubepods_alert{alert="memory_grows", exported_namespace=""}[5m])
     labels: {severity: warning}
     annotations:
-      summary: The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.
+      summary: 'The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.'
       description: >-
         At this rate, it reaches a limit in {{ $value | humanizeDuration }}. Look for a leak. A higher limit only delays the kill.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -123,7 +123,7 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is close to a memory limit.'
       description: >-
-        Its working set is above 95 % of the limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
+        Its working set stays near the limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -134,7 +134,8 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} has the problem {{ $labels.problem }}.'
       description: >-
-        The runbook says what that means.{{ with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
+        The runbook says what that means.
+        {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -142,7 +143,7 @@ groups:
     expr: last_over_time(kubepods_alert{alert="node_oom"}[5m])
     labels: {severity: critical}
     annotations:
-      summary: Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits.
+      summary: 'Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits.'
       description: >-
         All pods together, or the node itself, had no memory left ({{ $labels.cause }}).
         {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
@@ -153,7 +154,7 @@ groups:
     expr: last_over_time(kubepods_alert{alert="node_near_eviction"}[5m])
     labels: {severity: warning}
     annotations:
-      summary: The kubelet of {{ or $labels.node $labels.instance }} will soon evict pods, because memory is short.
+      summary: 'The kubelet of {{ or $labels.node $labels.instance }} will soon evict pods, because memory is short.'
       description: >-
         Less than 3 % of the node's memory is left before it does.
         Run: kubectl kubepods top -A --node {{ or $labels.node $labels.instance }} --sort-by eviction
@@ -163,7 +164,7 @@ groups:
     expr: last_over_time(kubepods_alert{alert="oom_in_unknown_pod"}[5m])
     labels: {severity: warning}
     annotations:
-      summary: An unknown pod on {{ or $labels.node $labels.instance }} ran out of memory.
+      summary: 'An unknown pod on {{ or $labels.node $labels.instance }} ran out of memory.'
       description: >-
         The pod ended before the agent could read it, or the API server does not know it.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
@@ -173,8 +174,9 @@ groups:
     expr: last_over_time(kubepods_alert{alert="agent_impaired"}[5m])
     labels: {severity: warning}
     annotations:
-      summary: The agent of {{ or $labels.node $labels.instance }} is impaired ({{ $labels.problem }}).
-      description: It may miss problems or OOM kills. The runbook and the agent's log say what to do.
+      summary: 'The agent of {{ or $labels.node $labels.instance }} is impaired ({{ $labels.problem }}).'
+      description: >-
+        It may miss problems or OOM kills. The runbook and the agent's log say what to do.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentimpaired
 
   # A job that finds its targets by annotation has any name, but copies the labels of the Service or the pod.
@@ -187,8 +189,9 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: The agent of {{ or $labels.node $labels.instance }} cannot be scraped.
-      description: Its node has no other alerts until it is back.
+      summary: 'The agent of {{ or $labels.node $labels.instance }} cannot be scraped.'
+      description: >-
+        Its node has no other alerts until it is back.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentdown
 
   # Needs kube-state-metrics. A pod without an address is no target, so it has no series of up.
@@ -202,15 +205,17 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.node }}Node {{ . }}{{ else }}A node{{ end }} has no running agent.'
-      description: The agent's pod has no address, or was not created. Read the Events in the namespace {{ $labels.namespace }}.
+      description: >-
+        The agent's pod has no address, or was not created. Read the Events in the namespace {{ $labels.namespace }}.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentmissing
 
   - alert: KubepodsLabelsOverridden
     expr: group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=""} or kubepods_alert{exported_namespace!=""})
     labels: {severity: warning}
     annotations:
-      summary: The alerts about pods are off, because the scrape of the job {{ $labels.job }} replaces their namespace.
-      description: Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
+      summary: 'The alerts about pods are off, because the scrape of the job {{ $labels.job }} replaces their namespace.'
+      description: >-
+        Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
 
 # Some hosted services allow only 20 rules in a group.

@@ -38,7 +38,7 @@
 {{- if not (contains "kubepods-exporter" $name) }}
 {{- $_ := set $rule "expr" (replace ".*kubepods-exporter.*" $name $rule.expr) }}
 {{- end }}
-{{- if contains "$labels.pod" $rule.annotations.summary }}
+{{- if regexMatch "[$]labels[.](pod|workload)" $rule.annotations.summary }}
 {{- range $operator, $namespaces := dict "=~" $settings.namespaces "!~" $settings.excludedNamespaces }}
 {{- with join "|" $namespaces | replace "*" ".*" }}
 {{- $_ := set $rule "expr" (replace "}" (printf ", namespace%s%q}" $operator .) $rule.expr) }}
@@ -57,5 +57,19 @@
 {{- end }}
 {{- with $settings.runbookUrl }}
 {{- $_ := set $rule.annotations "runbook_url" (print . (lower $rule.alert)) }}
+{{- end }}
+{{- end }}
+
+{{- /* Applies customRules. Takes a list: prometheusRule, and the alert. */}}
+{{- define "kubepods-exporter.customizeAlert" }}
+{{- $rule := last . }}
+{{- $custom := get (first .).customRules $rule.alert | default dict }}
+{{- $_ := mergeOverwrite $rule.labels ($custom.labels | default dict) (pick $custom "severity") }}
+{{- with $custom.for }}
+{{- $_ := set $rule "for" . }}
+{{- /* The range of 30 minutes would count as waiting time, so even a brief problem would fire. */}}
+{{- if and (eq (first $).alerts "workloads") (contains "[30m]" $rule.expr) (regexMatch "[1-9]" .) }}
+{{- $_ := mergeOverwrite $rule (dict "expr" (replace "[30m]" "[5m]" $rule.expr) "keep_firing_for" "25m") }}
+{{- end }}
 {{- end }}
 {{- end }}

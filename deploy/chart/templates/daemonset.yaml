@@ -75,6 +75,12 @@ spec:
             {{- end }}
             - --throttle.delay-threshold={{ . }}
             {{- end }}
+            {{- with .Values.memory.threshold }}
+            {{- if not (regexMatch "^([5-9][0-9]([.][0-9]{1,3})?|100)%$" (toString .)) }}
+            {{- fail (printf "memory.threshold must be a percentage from 50%% to 100%%, such as 85%%, but is %v." .) }}
+            {{- end }}
+            - --memory.threshold={{ . }}
+            {{- end }}
             {{- with .Values.metrics.include }}
             - {{ print "--metrics.include=" (join "," .) | quote }}
             {{- end }}

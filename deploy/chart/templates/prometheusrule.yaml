@@ -13,18 +13,18 @@
 {{- fail "prometheusRule.thresholds: the agent has the threshold of KubepodsThrottledTooLong. Set throttle.delayThreshold instead, for example to 500ms." }}
 {{- end }}
 {{- $all := (fromYaml $file).groups }}
-{{- $isPortable := eq $settings.alerts "portable" }}
+{{- $isPortable := ne $settings.alerts "classic" }}
 {{- if $isPortable }}
 {{- if $settings.thresholds }}
-{{- fail "prometheusRule.thresholds is for the classic alerts. With prometheusRule.alerts=portable, the agent has the thresholds. Remove the value." }}
+{{- fail "prometheusRule.thresholds is for the classic alerts. For the others, set throttle.delayThreshold or memory.threshold instead." }}
 {{- end }}
 {{- $ofDashboards := list }}
 {{- range $all }}
 {{- if regexMatch "[.](recommendations|hours|overview|usage)$" .name }}{{ $ofDashboards = append $ofDashboards . }}{{ end }}
 {{- end }}
-{{- $all = concat (.Files.Get "files/rules/portable.rules.yaml" | fromYaml).groups (eq .Values.metrics.profile "verdicts" | ternary list $ofDashboards) }}
+{{- $all = concat (printf "files/rules/%s.rules.yaml" $settings.alerts | .Files.Get | fromYaml).groups (eq .Values.metrics.profile "verdicts" | ternary list $ofDashboards) }}
 {{- else if eq .Values.metrics.profile "verdicts" }}
-{{- fail "metrics.profile=verdicts has no series for the classic alerts. Set prometheusRule.alerts=portable." }}
+{{- fail "metrics.profile=verdicts has no series for the classic alerts. Set prometheusRule.alerts=workloads." }}
 {{- end }}
 {{- $owned := "namespace_pod:kubepods_alert:owned" }}
 {{- $groups := list }}
@@ -38,6 +38,7 @@
 {{- if $rule.alert }}
 {{- if $isPortable }}{{ include "kubepods-exporter.narrowPortable" (list $ $rule) }}{{ end }}
 {{- include "kubepods-exporter.labelAlert" (list $settings $rule) }}
+{{- include "kubepods-exporter.customizeAlert" (list $settings $rule) }}
 {{- else if eq $rule.record $owned }}
 {{- include "kubepods-exporter.chooseOwners" (list $ $rule) }}
 {{- end }}
@@ -54,10 +55,13 @@
 {{- $groups = append $groups (set $group "rules" $rules) }}
 {{- end }}
 {{- end }}
-{{- range concat $disabled (keys $settings.thresholds $settings.severities) }}
+{{- range concat $disabled (keys $settings.thresholds $settings.severities $settings.customRules) }}
 {{- if not (has . $names) }}
 {{- fail (printf "prometheusRule: there is no alert %s among the %s alerts. deploy/rules/README.md lists them." . $settings.alerts) }}
 {{- end }}
+{{- end }}
+{{- with $settings.additionalRules }}
+{{- $groups = append $groups (dict "name" "kubepods-exporter.additional" "rules" .) }}
 {{- end }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -96,7 +96,7 @@ public final class Sources implements LocalNode {
         PosixFiles files = new PosixFiles();
         sampler = new NodeSampler(files, files, cgroupfs, procfs, names, demo == null ? clock : demo::nanos);
         sampler.settings().adviseWith(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
-        sampler.settings().warnOfDelaysFrom(config.metrics().delayThreshold());
+        sampler.settings().useThresholds(config.metrics().thresholds());
         Supplier<DiskSpace> diskSpace = stats == null ? () -> DiskSpace.OFF : stats::diskSpace;
         VerdictEvents.Sink sink = events == null ? null : events::offer;
         lifecycle = new SamplerLifecycle(sampler, kmsg, state, sink, diskSpace, clock, threads);

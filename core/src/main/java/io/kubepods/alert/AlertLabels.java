@@ -1,5 +1,7 @@
 package io.kubepods.alert;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.model.kubelet.Workload;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param isLeak true if steady growth has led to an OOM kill
  * @param podLabels by their key
  * @param culprit the workload, pod or system service that has taken what the node lacks; null for other alerts
+ * @param mutedBy {@link #BATCH} or {@link #NODE_ALERT} if the rules by workload leave the alert out; otherwise null
  */
 public record AlertLabels(
         String alert,
@@ -30,7 +33,10 @@ public record AlertLabels(
         boolean isLeak,
         Workload workload,
         Map<String, String> podLabels,
-        @Nullable String culprit) {
+        @Nullable String culprit,
+        @Nullable String mutedBy) {
+    public static final String BATCH = "batch";
+    public static final String NODE_ALERT = "node_alert";
 
     static AlertLabels ofNode(Alert alert, String problem, String cause) {
         return ofNode(alert, problem, cause, null);
@@ -38,6 +44,24 @@ public record AlertLabels(
 
     static AlertLabels ofNode(Alert alert, String problem, String cause, @Nullable String culprit) {
         return new AlertLabels(
-                alert.label(), "", "", "", problem, cause, "", "", "", false, Workload.NONE, Map.of(), culprit);
+                alert.label(), "", "", "", problem, cause, "", "", "", false, Workload.NONE, Map.of(), culprit, null);
+    }
+
+    AlertLabels mutedByNode() {
+        return new AlertLabels(
+                alert,
+                namespace,
+                pod,
+                container,
+                problem,
+                cause,
+                limit,
+                setting,
+                recommended,
+                isLeak,
+                workload,
+                podLabels,
+                culprit,
+                requireNonNullElse(mutedBy, NODE_ALERT));
     }
 }

@@ -16,7 +16,6 @@ import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
-import io.kubepods.model.kubelet.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -103,10 +102,10 @@ public final class CrowdedNode {
     }
 
     private boolean matters(Victim victim) {
-        Workload workload = victim.pod.workload();
+        boolean isIdleDaemon = victim.pod.workload().kind().equals("DaemonSet") && cores(victim) < IDLE_CORES;
         return resource == Resource.MEMORY
-                || !(workload.runsToCompletion()
-                        || (workload.kind().equals("DaemonSet") && cores(victim) < IDLE_CORES));
+                || model.thresholds.of(victim.pod).isOwnDelay()
+                || !(victim.pod.runsToCompletion() || isIdleDaemon);
     }
 
     private double cores(Victim victim) {

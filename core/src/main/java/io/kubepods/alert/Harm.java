@@ -20,7 +20,11 @@ public sealed interface Harm {
 
     /** A problem that lasts, as it is now. */
     record Lasting(Trigger trigger, AlertLabels labels, String podUid, int severity, SpecLimits limits, Course course)
-            implements Harm {}
+            implements Harm {
+        Lasting mutedByNode() {
+            return new Lasting(trigger, labels.mutedByNode(), podUid, severity, limits, course);
+        }
+    }
 
     /**
      * One termination of the last hour that is neither accepted nor cured by a higher limit.

@@ -85,6 +85,10 @@ final class LastingAlert implements AlertMachine {
         state = isOpen() ? State.FIRING : State.PENDING;
         limits = isOpen() ? limits : found.limits();
         harm = found;
+        boolean isMuted = isOpen() && series().labels().mutedBy() != null;
+        if (isMuted && found.course().isNews() && found.labels().mutedBy() == null) {
+            open();
+        }
         value = requireNonNullElse(found.course().value(), 1.0);
         closesAt = times.goneAt(LEAST_HOLD);
     }

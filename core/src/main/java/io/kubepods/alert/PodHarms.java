@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.diagnosis.Acceptance;
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.EndProblems;
@@ -18,6 +19,7 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Known;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
@@ -149,8 +151,21 @@ public record PodHarms(
                 edit.map(Edit::field).orElse(""),
                 edit.map(Edit::to).orElse(""),
                 isLeak,
-                pod == null ? Workload.NONE : pod.workload(),
+                pod == null ? new Workload("Pod", name) : pod.workload(),
                 pod == null ? Map.of() : pod.info().labels(),
-                null);
+                null,
+                isExpectedOfBatch(trigger.alert()) ? AlertLabels.BATCH : null);
+    }
+
+    /** Batch work is meant to use all the CPU that it gets, and its retries need not wake anybody. */
+    private boolean isExpectedOfBatch(Alert alert) {
+        if (pod == null || !pod.runsToCompletion()) {
+            return false;
+        }
+        return switch (alert) {
+            case OOM_LOOP -> true;
+            case THROTTLED, CPU_CONTENTION -> !Thresholds.DEFAULT.of(pod).isOwnDelay();
+            default -> false;
+        };
     }
 }

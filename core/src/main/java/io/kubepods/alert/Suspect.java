@@ -121,7 +121,8 @@ record Suspect(String name, Resource resource, List<Consumption> parts) {
                 false,
                 areSeveralJobs ? new Workload("Job", "") : pod.workload(),
                 pod.info().labels(),
-                areSeveralJobs ? name : pod.namespace() + "/" + pod.workload().name());
+                areSeveralJobs ? name : pod.namespace() + "/" + pod.workload().name(),
+                null);
     }
 
     private String text(long amount) {

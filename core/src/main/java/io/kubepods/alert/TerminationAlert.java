@@ -33,7 +33,7 @@ final class TerminationAlert implements AlertMachine {
     /** An open alert stays at least this long after a scrape has first seen it, so that a second Prometheus sees it too. */
     private static final Duration GRACE = Duration.ofMinutes(2);
 
-    /** After a longer pause, an alert that is not open counts from zero. */
+    /** After a longer pause, an alert that is not open counts from zero. The warning about OOM kills waits longer, so that rare kills are one alert. */
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
 
     private final TerminationTally tally;
@@ -127,7 +127,8 @@ final class TerminationAlert implements AlertMachine {
                 && !harm.limits().resource().isEmpty()
                 && series().labels().cause().equals(harm.labels().cause())
                 && areDifferent(series().labels().limit(), harm.labels().limit());
-        if (isAtOtherLimit || (!isOpen() && tally.times().until(harm.time()).compareTo(LONGEST_PAUSE) > 0)) {
+        Duration longestPause = key.alert() == Alert.OOM ? Recurrence.LONGEST_HOLD : LONGEST_PAUSE;
+        if (isAtOtherLimit || (!isOpen() && tally.times().until(harm.time()).compareTo(longestPause) > 0)) {
             reset();
         }
         limits = isOpen() ? limits : harm.limits();

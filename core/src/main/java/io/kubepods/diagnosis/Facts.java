@@ -1,11 +1,11 @@
 package io.kubepods.diagnosis;
 
 import io.kubepods.ends.termination.Termination;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.audit.Finding;
 import io.kubepods.measure.limits.SharedMemory;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.storage.DiskSpace;
-import io.kubepods.measure.throttling.Delay;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Unready;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param pod as the API describes it; null before an end
  * @param running the measurements of the pod's running containers, or of those that have ended
  * @param files the comparison of the kernel's files with the spec
- * @param delayThreshold the recurring delay by a CPU limit that is a warning
+ * @param thresholds those of this pod
  * @param end null unless an end is checked
  */
 public record Facts(
@@ -37,7 +37,7 @@ public record Facts(
         List<Neighbour> neighbours,
         Node node,
         @Nullable DiskSpace diskSpace,
-        Duration delayThreshold,
+        Thresholds thresholds,
         @Nullable Termination end) {
     /**
      * @param leftoverBytes files in memory volumes that no running container is charged for
@@ -135,7 +135,7 @@ public record Facts(
                 List.of(),
                 Node.UNKNOWN,
                 null,
-                Delay.DEFAULT_THRESHOLD,
+                Thresholds.DEFAULT.of(pod),
                 end);
     }
 

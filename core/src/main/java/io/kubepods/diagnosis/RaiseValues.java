@@ -1,6 +1,7 @@
 package io.kubepods.diagnosis;
 
 import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.diagnosis.checks.memory.MemoryNearLimit;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.needs.Recommendation;
@@ -21,7 +22,8 @@ public final class RaiseValues {
     /** Takes those of the advice, or else an estimate. */
     public static Problem addTo(Problem problem, @Nullable PodRecommendation ofPod, PodSpec spec, NodeStatus node) {
         Raise raise = problem.raise().orElse(null);
-        if (raise == null) {
+        if (raise == null
+                || (problem.id().equals(MemoryNearLimit.ID) && !raise.edits().isEmpty())) {
             return problem;
         }
         List<Recommendation> advice = ofPod == null ? List.of() : ofPod.containers();

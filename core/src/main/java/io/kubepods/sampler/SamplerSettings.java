@@ -2,9 +2,9 @@ package io.kubepods.sampler;
 
 import io.kubepods.linux.kernel.Inotify;
 import io.kubepods.linux.kernel.KernelLog;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.measure.storage.DiskSpace;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -23,9 +23,9 @@ public final class SamplerSettings {
         parts.advisor.configure(advice, isCacheUseKnown);
     }
 
-    /** Sets the recurring delay by a CPU limit that is a warning. */
-    public void warnOfDelaysFrom(Duration threshold) {
-        parts.model.delayThreshold = threshold;
+    /** For the pods that set none. */
+    public void useThresholds(Thresholds thresholds) {
+        parts.model.thresholds = thresholds;
     }
 
     /** Uses inotify so that unchanged cgroups are not read again. */

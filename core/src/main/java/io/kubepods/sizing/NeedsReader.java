@@ -128,8 +128,9 @@ final class NeedsReader {
     private CpuShortfall shortfall(ContainerState container) {
         ContainerCpu cpu = container.cpu();
         double delay = cpu.contentionDelay().recurringSeconds();
-        boolean matters = delay >= ContentionDelay.threshold(model.delayThreshold)
-                && !Advisor.isJob(container.pod().pod());
+        Pod pod = container.pod().pod();
+        boolean matters =
+                delay >= ContentionDelay.threshold(model.thresholds.of(pod).delay()) && !Advisor.isJob(pod);
         double bursts = cpu.burstCores() > 0 ? cpu.burstCores() : cpu.recentBurstCores();
         return new CpuShortfall(container.throttledAt(), bursts, cpu.isAtLimit(), matters ? delay : 0);
     }

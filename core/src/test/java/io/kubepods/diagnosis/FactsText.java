@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.linux.cgroup.Value;
-import io.kubepods.measure.throttling.Delay;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodText;
@@ -139,6 +139,9 @@ public final class FactsText {
         if (!has(path + ".", values) && component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
             return null;
         }
+        if (type == Thresholds.class) {
+            return Thresholds.DEFAULT;
+        }
         if (type == List.class) {
             List<Object> list = new ArrayList<>();
             while (has(path + "." + list.size() + ".", values)) {
@@ -170,7 +173,7 @@ public final class FactsText {
             case "long" -> Long.valueOf(text.isEmpty() ? Value.ABSENT : (long) number(text));
             case "int", "integer" -> Integer.valueOf((int) number(text));
             case "instant" -> NOW.minusSeconds((long) number(text));
-            case "duration" -> text.isEmpty() ? Delay.DEFAULT_THRESHOLD : Duration.parse(text);
+            case "duration" -> text.isEmpty() ? Duration.ZERO : Duration.parse(text);
             case "list" ->
                 Stream.of(text.split(" ", -1))
                         .map(each -> elementType(component) == Double.class ? Double.valueOf(each) : each)

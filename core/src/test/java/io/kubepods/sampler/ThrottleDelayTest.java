@@ -7,6 +7,7 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.measure.Thresholds;
 import io.kubepods.report.OngoingProblem.Level;
 import java.time.Duration;
 import java.util.Map;
@@ -115,7 +116,7 @@ class ThrottleDelayTest extends NodeScenario {
 
     @Test
     void theThresholdCanBeSet() {
-        node.sampler.settings().warnOfDelaysFrom(Duration.ofSeconds(2));
+        node.sampler.settings().useThresholds(new Thresholds(Duration.ofSeconds(2), 0.95));
         create();
         bursts(10);
         assertEquals("INFO api: its CPU limit of 200m delays work by up to about 1.5 s", verdict());

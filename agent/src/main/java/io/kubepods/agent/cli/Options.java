@@ -8,7 +8,8 @@ import io.kubepods.agent.metrics.MetricGroup;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.server.http.ListenAddress;
-import io.kubepods.measure.throttling.DelayEstimator;
+import io.kubepods.measure.Thresholds;
+import io.kubepods.model.kubelet.DurationText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,18 +40,10 @@ public final class Options {
     /** Length up to which a message repeats a wrong value. */
     private static final int MAX_SHOWN = 100;
 
-    private static final Duration MIN_DURATION = Duration.ofMillis(100);
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(60);
 
     /** The throttling window is one minute, and short bursts must stay visible. */
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
-
-    private static final Duration MAX_DELAY = Duration.ofSeconds((long) DelayEstimator.AT_LIMIT_SECONDS);
-
-    /** As in Go, such as 1m30s or 1.5s. */
-    private static final Pattern DURATION_PART = Pattern.compile("(?i)(\\d{1,7}(?:\\.\\d{1,7})?)(ms|s|m|h)");
-
-    private static final Pattern DURATION = Pattern.compile("(?:" + DURATION_PART + "){1,4}");
 
     /** A path that clients can send as it is. */
     private static final Pattern PATH = Pattern.compile("/[\\w./~!$&'()*+,;=:@-]+");
@@ -207,6 +199,13 @@ public final class Options {
                     "Warn if a CPU limit keeps delaying a container's work by this long, 100ms to 30s. Default: ${DEFAULT-VALUE}")
     private String delayThreshold = "";
 
+    @Option(
+            names = "--memory.threshold",
+            paramLabel = "PERCENT",
+            defaultValue = "95%",
+            description = "Alert if a working set stays above this share of its limit, 50%% to 100%%. Default: 95%%")
+    private String memoryThreshold = "";
+
     @Mixin
     private AdviceOptions advice = new AdviceOptions();
 
@@ -274,7 +273,7 @@ public final class Options {
                 !PATH.matcher(telemetryPath).matches() || isTaken,
                 "--web.telemetry-path must be a path that is not used for something else, such as /metrics, but is "
                         + telemetryPath + ".");
-        Duration timeout = duration("--kube.sync-timeout", syncTimeout, MAX_TIMEOUT);
+        Duration timeout = DurationText.parse("--kube.sync-timeout", syncTimeout, MAX_TIMEOUT);
         ApiServer server = demo || podsFile != null ? null : apiServer(environment, serviceAccount);
         if (server == null) {
             String reason = demo
@@ -312,7 +311,7 @@ public final class Options {
                                 events,
                                 kubeletAccess(kubeletStats)),
                 new Config.Web(address, telemetryPath, webConfigFile, kubernetesAuth, privateReports),
-                duration("--sample.interval", sampleInterval, MAX_INTERVAL),
+                DurationText.parse("--sample.interval", sampleInterval, MAX_INTERVAL),
                 stateFile,
                 demo,
                 new MetricSettings(
@@ -320,7 +319,9 @@ public final class Options {
                         Profile.of(profile, list(includedMetrics)),
                         disabled,
                         advice.check(),
-                        duration("--throttle.delay-threshold", delayThreshold, MAX_DELAY)));
+                        new Thresholds(
+                                Thresholds.parseDelay("--throttle.delay-threshold", delayThreshold),
+                                Thresholds.parseMemory("--memory.threshold", memoryThreshold))));
     }
 
     private static List<String> list(String text) {
@@ -393,26 +394,5 @@ public final class Options {
                 "--kube.node-name must be a node name of a-z, 0-9, - and ., but is "
                         + ErrorMessages.oneLine(nodeName, MAX_SHOWN) + ".");
         return nodeName;
-    }
-
-    private static Duration duration(String flag, String text, Duration max) {
-        if (DURATION.matcher(text).matches()) {
-            Duration duration = Duration.ZERO;
-            Matcher part = DURATION_PART.matcher(text);
-            while (part.find()) {
-                int millis = switch (part.group(2).toLowerCase(Locale.ROOT)) {
-                    case "ms" -> 1;
-                    case "s" -> 1_000;
-                    case "m" -> 60_000;
-                    default -> 3_600_000;
-                };
-                duration = duration.plusMillis(Math.round(Double.parseDouble(part.group(1)) * millis));
-            }
-            if (duration.compareTo(MIN_DURATION) >= 0 && duration.compareTo(max) <= 0) {
-                return duration;
-            }
-        }
-        throw new IllegalArgumentException(flag + " must be a duration from 100ms to " + max.toSeconds()
-                + "s with a unit, such as 1s, but is " + (text.isEmpty() ? "empty" : text) + ".");
     }
 }

@@ -2,14 +2,18 @@ package io.kubepods.agent.metrics;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.kubepods.agent.kubernetes.pods.QuantityReader;
 import io.kubepods.agent.metrics.exposition.Families;
 import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.MetricUnits;
 import io.kubepods.alert.AlertLabels;
 import io.kubepods.alert.OpenAlert;
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.measure.needs.Resource;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The open alerts.
@@ -28,8 +32,24 @@ final class AlertFamilies {
         all.add("kubepods_alert", OpenAlert::value)
                 .help(
                         "Has a series while a problem deserves a message. Its labels stay the same for that time. The value is the number of"
-                                + " terminations or of waiting pods, the seconds of a delay by a CPU limit (0 if the container does not catch up), or the seconds until growing memory reaches a limit; otherwise 1.")
-                .text("alert", each -> each.labels().alert())
+                                + " terminations or of waiting pods, the seconds of a delay by a CPU limit (0 if the container does not catch up), or the seconds until growing memory reaches a limit; otherwise 1.");
+        addLabels(all, podLabels);
+        all.add("kubepods_alert_recommended_limit_bytes", AlertFamilies::recommendedLimit)
+                .help(
+                        "The label recommended of kubepods_alert as a number, if it is a memory limit. Rules take the highest of all replicas.");
+        addLabels(all, podLabels);
+        return all.toList();
+    }
+
+    private static double recommendedLimit(OpenAlert alert) {
+        AlertLabels labels = alert.labels();
+        return labels.setting().endsWith(Resource.MEMORY.limitName)
+                ? MetricUnits.of(QuantityReader.bytes(StringNode.valueOf(labels.recommended())))
+                : Double.NaN;
+    }
+
+    private static void addLabels(Families<OpenAlert> all, Map<String, String> podLabels) {
+        all.text("alert", each -> each.labels().alert())
                 .text("problem", each -> each.labels().problem())
                 .text("cause", each -> isEviction(each) ? "" : each.labels().cause())
                 .text("resource", each -> isEviction(each) ? each.labels().cause() : "")
@@ -38,11 +58,11 @@ final class AlertFamilies {
                 .text("recommended", each -> each.labels().recommended())
                 .text("leak", each -> each.labels().isLeak() ? "true" : "")
                 .text("culprit", each -> requireNonNullElse(each.labels().culprit(), ""))
+                .text("muted_by", each -> requireNonNullElse(each.labels().mutedBy(), ""))
                 .text("workload_kind", each -> each.labels().workload().kind())
                 .text("workload", each -> each.labels().workload().name());
         podLabels.forEach(
                 (name, key) -> all.text(name, each -> each.labels().podLabels().getOrDefault(key, "")));
-        return all.toList();
     }
 
     private static boolean isEviction(OpenAlert alert) {

@@ -12,7 +12,7 @@ public enum MetricGroup {
     MEMORY_STAT("kubepods_\\w+_memory_(stat_bytes|page_faults|refaults|scanned_pages)"),
     NETWORK("container_network_\\w+|kubepods_pod_(tcp_\\w+|sockets)"),
     PRESSURE("(kubepods_\\w+|container)_pressure_\\w+"),
-    PROBLEMS("kubepods_\\w+_problems?|kubepods_alert"),
+    PROBLEMS("kubepods_\\w+_problems?|kubepods_alert\\w*"),
     THROTTLE_HISTOGRAMS("kubepods_\\w+_cpu_throttle_(tick_ratio|ticks)");
 
     private final Pattern families;

@@ -2,10 +2,9 @@ package io.kubepods.agent.metrics;
 
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.Table;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.AdviceSettings;
-import io.kubepods.measure.throttling.Delay;
 import io.prometheus.metrics.model.snapshots.Labels;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,14 +15,13 @@ import java.util.function.Function;
  *
  * @param podLabels keys of pods' labels, by the name of the metric's label
  * @param disabled groups to leave out, even if the profile has them
- * @param delayThreshold the recurring delay by a CPU limit that is a warning
  */
 public record MetricSettings(
         Map<String, String> podLabels,
         Profile profile,
         Set<MetricGroup> disabled,
         AdviceSettings advice,
-        Duration delayThreshold) {
+        Thresholds thresholds) {
     public static final MetricSettings DEFAULT = new MetricSettings(Map.of(), Set.of());
 
     public MetricSettings(Map<String, String> podLabels, Set<MetricGroup> disabled) {
@@ -31,7 +29,7 @@ public record MetricSettings(
     }
 
     public MetricSettings(Map<String, String> podLabels, Profile profile, Set<MetricGroup> disabled) {
-        this(podLabels, profile, disabled, AdviceSettings.DEFAULT, Delay.DEFAULT_THRESHOLD);
+        this(podLabels, profile, disabled, AdviceSettings.DEFAULT, Thresholds.DEFAULT);
     }
 
     boolean has(String family) {

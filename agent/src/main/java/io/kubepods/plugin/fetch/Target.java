@@ -106,9 +106,12 @@ public record Target(String namespace, String kind, String name) {
         return kind.isEmpty() || kind.equals("pod");
     }
 
+    /** The last letter of a kind such as Redis was taken for a plural. */
     public boolean is(Workload workload) {
         return workload.name().equals(name)
-                && (kind.isEmpty() || workload.kind().equalsIgnoreCase(kind));
+                && (kind.isEmpty()
+                        || workload.kind().equalsIgnoreCase(kind)
+                        || workload.kind().equalsIgnoreCase(kind + "s"));
     }
 
     public boolean includes(ClusterPod pod) {

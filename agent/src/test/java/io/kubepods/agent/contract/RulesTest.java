@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,7 +118,7 @@ class RulesTest {
     /** The limit of Mimir, Grafana Cloud and Azure. */
     @Test
     void noGroupHasMoreThanTwentyRules() throws IOException {
-        for (Path file : List.of(Rules.FILE, Rules.PORTABLE)) {
+        for (Path file : List.of(Rules.FILE, Rules.PORTABLE, Rules.WORKLOADS)) {
             Rules.groups(file).forEach(group -> assertTrue(group.path("rules").size() <= 20, text(group, "name")));
         }
     }
@@ -148,9 +149,10 @@ class RulesTest {
     }
 
     private static List<String> anchors(String page) throws IOException {
-        return Files.readAllLines(Path.of("..", page)).stream()
-                .filter(line -> line.startsWith("##"))
-                .map(line -> line.replaceAll("[#` ]", "").toLowerCase(Locale.ROOT))
+        return Pattern.compile("(?m)(?<=^##).*|(?<=<a id=\")\\w+")
+                .matcher(Files.readString(Path.of("..", page)))
+                .results()
+                .map(match -> match.group().replaceAll("[#` ]", "").toLowerCase(Locale.ROOT))
                 .toList();
     }
 

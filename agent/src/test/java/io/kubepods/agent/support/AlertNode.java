@@ -75,6 +75,11 @@ public final class AlertNode implements AutoCloseable {
         return new TestPod(this, namespace, name, "StatefulSet").start();
     }
 
+    /** @param kind of its workload; "" for a build without an owner */
+    public TestPod run(String kind, String namespace, String name) {
+        return new TestPod(this, namespace, name, kind).start();
+    }
+
     public TestPod runJob(String namespace, String name) {
         return new TestPod(this, namespace, name, "Job").start();
     }

@@ -19,6 +19,8 @@ public final class Rules {
     public static final Path FILE = Repository.path("deploy/rules/kubepods-exporter.rules.yaml");
     public static final Path PORTABLE = FILE.resolveSibling("portable.rules.yaml");
 
+    public static final Path WORKLOADS = FILE.resolveSibling("workloads.rules.yaml");
+
     private Rules() {}
 
     /** The file's text for tests that cannot wait: all groups run at Prometheus' own interval, and subqueries take each second. */

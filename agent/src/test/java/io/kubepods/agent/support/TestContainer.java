@@ -142,6 +142,12 @@ public final class TestContainer {
         node.count(path(), PlainNode.Event.OOM_KILL, 1);
     }
 
+    /** The kernel counts no event of a limit if the whole node has no memory. */
+    public void killForNode() {
+        node.count(path(), PlainNode.Event.OOM_KILL, 1);
+        restart(137, "OOMKilled");
+    }
+
     public void oomKill() {
         killProcess();
         restart(137, "OOMKilled");

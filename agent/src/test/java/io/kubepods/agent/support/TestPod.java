@@ -166,10 +166,10 @@ public final class TestPod {
     }
 
     private Pod read(String metadata) {
-        boolean isJob = kind.equals("Job");
+        boolean isJob = kind.endsWith("Job") || kind.isEmpty();
         return ApiPods.read("""
                 {metadata: {namespace: %s, name: %s, uid: %s, %s generation: %d, annotations: %s,
-                   ownerReferences: [{apiVersion: %s/v1, kind: %s, name: %s, controller: true}]},
+                   ownerReferences: [{apiVersion: %s/v1, kind: '%s', name: %s, controller: true}]},
                  spec: {restartPolicy: %s, containers: %s},
                  status: {%s, startTime: '%s', containerStatuses: %s}}""".formatted(
                         namespace,

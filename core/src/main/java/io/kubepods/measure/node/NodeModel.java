@@ -3,6 +3,7 @@ package io.kubepods.measure.node;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.measure.CheckFailures;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.audit.Audit.Verdict;
 import io.kubepods.measure.audit.Auditor;
 import io.kubepods.measure.audit.EnforcedFile;
@@ -10,7 +11,6 @@ import io.kubepods.measure.audit.NodeFacts;
 import io.kubepods.measure.host.Host;
 import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.storage.DiskSpace;
-import io.kubepods.measure.throttling.Delay;
 import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
@@ -65,7 +65,7 @@ public final class NodeModel {
 
     public final CpuUsers cpuUsers = new CpuUsers();
     public final CheckFailures checkFailures = new CheckFailures();
-    public Duration delayThreshold = Delay.DEFAULT_THRESHOLD;
+    public Thresholds thresholds = Thresholds.DEFAULT;
 
     public NodeModel(String kernel, int pageSize, NodeMemory memory, Auditor auditor, Host.Source host) {
         this.host = host;

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record Delay(@Nullable Double seconds, boolean isAtLimit, double pausedShare, List<Double> minutes) {
     public static final Delay UNKNOWN = new Delay(null, false, 0, List.of());
 
-    /** Between the delay of a single period, which most limits cause now and then, and that of two. */
-    public static final Duration DEFAULT_THRESHOLD = Duration.ofMillis(150);
-
     /** Most programs are throttled while they start. */
     public static final Duration START = Duration.ofMinutes(5);
 

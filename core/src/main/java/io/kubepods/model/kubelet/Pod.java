@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code kubernetes.io/config.mirror} of its mirror pod
  * @param containers all containers by id without the runtime's prefix, including init and ephemeral ones, running or ended
  * @param accepted the ids of the problems in the annotation {@link #ACCEPT}
+ * @param thresholds the annotations {@link #DELAY_THRESHOLD} and {@link #MEMORY_THRESHOLD}, by their key
+ * @param runsToCompletion true if its restart policy is Never or OnFailure, as for Jobs, backups and builds
  */
 public record Pod(
         String uid,
@@ -24,8 +26,12 @@ public record Pod(
         Info info,
         Lifecycle lifecycle,
         StorageSpec storage,
-        List<String> accepted) {
+        List<String> accepted,
+        Map<String, String> thresholds,
+        boolean runsToCompletion) {
     public static final String ACCEPT = "kubepods-exporter/accept";
+    public static final String DELAY_THRESHOLD = "kubepods-exporter/delay-threshold";
+    public static final String MEMORY_THRESHOLD = "kubepods-exporter/memory-threshold";
 
     public Pod(
             String uid,
@@ -34,7 +40,7 @@ public record Pod(
             Map<String, Container> containers,
             Info info,
             Lifecycle lifecycle) {
-        this(uid, namespace, name, containers, info, lifecycle, StorageSpec.NONE, List.of());
+        this(uid, namespace, name, containers, info, lifecycle, StorageSpec.NONE, List.of(), Map.of(), false);
     }
 
     public Pod(String uid, String namespace, String name, Map<String, Container> containers, Info info) {
@@ -49,7 +55,17 @@ public record Pod(
     public Pod ending() {
         return lifecycle.isDeleted() || !(info.spec().isKnown() || info.spec().isTooLarge())
                 ? this
-                : new Pod(uid, namespace, name, containers, info.ending(), lifecycle.deleted(), storage, accepted);
+                : new Pod(
+                        uid,
+                        namespace,
+                        name,
+                        containers,
+                        info.ending(),
+                        lifecycle.deleted(),
+                        storage,
+                        accepted,
+                        thresholds,
+                        runsToCompletion);
     }
 
     /**

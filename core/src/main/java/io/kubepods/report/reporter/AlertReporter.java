@@ -62,7 +62,9 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
         if (!status.alert().joinsVictims()) {
             return hasNamespace && labels.pod().equals(pod.pod());
         }
-        return (hasNamespace && labels.workload().equals(workload))
+        boolean isCulprit =
+                labels.workload().equals(workload) || labels.workload().equals(new Workload(workload.kind(), ""));
+        return (hasNamespace && isCulprit)
                 || pod.problems().stream().anyMatch(each -> each.id().equals(labels.problem()));
     }
 
@@ -92,7 +94,16 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
                 status,
                 AlertReport.OPEN,
                 status.alert().ruleName() + " is open" + forContainer(labels.container()) + limit + ". "
-                        + lastTime(status));
+                        + lastTime(status) + whyMuted(status));
+    }
+
+    private static String whyMuted(AlertStatus status) {
+        String reason = status.labels().mutedBy();
+        if (reason == null) {
+            return "";
+        }
+        return " The alerts by workload leave it out, because "
+                + (reason.equals(AlertLabels.BATCH) ? "the pod runs to completion." : "the node has an alert.");
     }
 
     private static String crowded(AlertStatus status) {

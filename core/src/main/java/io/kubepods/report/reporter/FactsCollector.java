@@ -10,6 +10,7 @@ import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.procfs.NetworkNamespace;
 import io.kubepods.measure.Known;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.Expectation;
@@ -94,6 +95,7 @@ final class FactsCollector {
         Facts.PodCgroup cgroup =
                 cgroup(pod.cgroup(), sharedMemory(containers.isEmpty() ? pod.containers() : containers));
         Facts.Network network = network(pod, containers);
+        Thresholds thresholds = model.thresholds.of(pod.pod());
         List<Facts.Neighbour> others = neighbours(pod);
         Map<@Nullable String, Facts.Files> files = new LinkedHashMap<>();
         files.put(null, files(pod.audit()));
@@ -111,7 +113,7 @@ final class FactsCollector {
                         others,
                         node,
                         model.diskSpace(),
-                        model.delayThreshold,
+                        thresholds,
                         null))
                 .toList();
     }

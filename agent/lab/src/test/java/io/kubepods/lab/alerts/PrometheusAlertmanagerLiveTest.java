@@ -89,6 +89,28 @@ class PrometheusAlertmanagerLiveTest {
         }
     }
 
+    @Test
+    void aLoopGoesToItsTeamAndMutesNoOtherWorkload() throws Exception {
+        try (RunningAlertmanager alertmanager =
+                new RunningAlertmanager(directory, RunningAlertmanager.shippedRoute(), "0s", "1h", "4h")) {
+            alertmanager.post(
+                    List.of(Map.of(
+                            "alertname",
+                            "KubepodsOomLoop",
+                            "severity",
+                            "critical",
+                            "workload",
+                            "index",
+                            "label_team",
+                            "search")),
+                    List.of());
+            assertEquals("search: 1 x KubepodsOomLoop of index", next(alertmanager));
+            alertmanager.post(
+                    List.of(Map.of("alertname", "KubepodsOom", "severity", "warning", "workload", "cart")), List.of());
+            assertEquals("platform: 1 x KubepodsOom of cart", next(alertmanager));
+        }
+    }
+
     private static String next(RunningAlertmanager alertmanager) throws InterruptedException {
         JsonNode message = alertmanager.messages.take();
         return "%s: %d x %s of %s"

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** An OOM kill goes through the jar, a real ruler with the portable rules, and Alertmanager. The test prints how long that took. */
+/** An OOM kill goes through the jar, a real ruler with the alerts by workload or by pod, and Alertmanager. The test prints how long that took. */
 class PrometheusDeliveryLiveTest {
     /** -Ddelivery.seconds=15 gives the usual intervals, with Alertmanager's group_wait of 30 s. */
     private static final int SECONDS = Integer.getInteger("delivery.seconds", 2);
@@ -31,8 +31,9 @@ class PrometheusDeliveryLiveTest {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"prometheus", "vmalert"})
-    void theReceiverGetsTheContainerItsLimitAndTheRecommendedOne(String ruler) throws Exception {
+    @CsvSource({"prometheus, true", "vmalert, true", "prometheus, false", "vmalert, false"})
+    void theReceiverGetsTheContainerItsLimitAndTheRecommendedOne(String ruler, boolean byWorkload) throws Exception {
+        Path file = (byWorkload ? Rules.WORKLOADS : Rules.PORTABLE).toAbsolutePath();
         PlainNode node = nodeWithOnePod();
         String[] flags = Stream.concat(Stream.of(node.flags()), Stream.of("--metrics.profile=verdicts"))
                 .toArray(String[]::new);
@@ -41,9 +42,9 @@ class PrometheusDeliveryLiveTest {
                 RunningAlertmanager alertmanager =
                         new RunningAlertmanager(directory, RunningAlertmanager.STACK, 2 * SECONDS + "s", "5m", "12h");
                 RunningPrometheus prometheus = new RunningPrometheus(
-                        directory, config(agent) + (ruler.equals("prometheus") ? rules(alertmanager) : ""))) {
+                        directory, config(agent) + (ruler.equals("prometheus") ? rules(file, alertmanager) : ""))) {
             if (ruler.equals("vmalert")) {
-                processes.add(vmalert(prometheus, alertmanager));
+                processes.add(vmalert(file, prometheus, alertmanager));
             }
             prometheus.await("1", "kubepods_agent_build_info");
             prometheus.await("1", "count({job='kubepods-exporter'}) <= bool 20");
@@ -55,11 +56,13 @@ class PrometheusDeliveryLiveTest {
             System.out.printf("With %s, the message came after %.0f s.%n", ruler, (System.nanoTime() - killedAt) / 1e9);
             assertEquals("KubepodsOom", alert.at("/labels/alertname").asString());
             assertEquals(
-                    "Container api of shop/api-0 ran out of memory.",
+                    "Container api of " + (byWorkload ? "Pod " : "") + "shop/api-0 ran out of memory.",
                     alert.at("/annotations/summary").asString());
             assertEquals(
-                    "The kernel killed a process at a memory limit of 256Mi (container_limit). The agent recommends limits.memory: 368Mi."
-                            + " Run: kubectl kubepods explain api-0 -n shop",
+                    "The kernel killed a process at a memory limit of 256Mi (container_limit). "
+                            + (byWorkload
+                                    ? "Unless it has a leak, raise the limit to 368Mi. Run: kubectl kubepods explain Pod/api-0 -n shop --since 1d"
+                                    : "The agent recommends limits.memory: 368Mi. Run: kubectl kubepods explain api-0 -n shop"),
                     alert.at("/annotations/description").asString());
         } finally {
             processes.forEach(each -> each.destroyForcibly().onExit().join());
@@ -88,15 +91,15 @@ class PrometheusDeliveryLiveTest {
                 """.formatted(SECONDS, agent.port());
     }
 
-    private static String rules(RunningAlertmanager alertmanager) {
-        return "rule_files: ['" + Rules.PORTABLE.toAbsolutePath() + "']\n" + alertmanager.alerting();
+    private static String rules(Path file, RunningAlertmanager alertmanager) {
+        return "rule_files: ['" + file + "']\n" + alertmanager.alerting();
     }
 
     /** Debian's package victoria-metrics has it. */
-    private Process vmalert(RunningPrometheus store, RunningAlertmanager alertmanager) throws IOException {
+    private Process vmalert(Path file, RunningPrometheus store, RunningAlertmanager alertmanager) throws IOException {
         return new ProcessBuilder(
                         "vmalert",
-                        "-rule=" + Rules.PORTABLE.toAbsolutePath(),
+                        "-rule=" + file,
                         "-datasource.url=" + store.url(),
                         "-notifier.url=" + alertmanager.url(),
                         "-evaluationInterval=" + SECONDS + "s",

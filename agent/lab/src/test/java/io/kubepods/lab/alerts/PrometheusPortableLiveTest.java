@@ -1,16 +1,19 @@
 package io.kubepods.lab.alerts;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** The real agent in simulated time, and promtool with the rules of each kind of store. Minutes count from the start of the trouble. */
 class PrometheusPortableLiveTest {
@@ -128,19 +131,58 @@ class PrometheusPortableLiveTest {
         expectOnly("Oom|OomLoop");
     }
 
+    private Path rulesOfTheManual() throws IOException {
+        String rules = Pattern.compile("(?s)```yaml\n(- \\{?alert: .*?)```")
+                .matcher(Files.readString(Rules.FILE.resolveSibling("README.md")))
+                .results()
+                .map(block -> block.group(1).indent(2))
+                .collect(Collectors.joining("", "groups:\n- name: own\n  rules:\n", ""));
+        return Files.writeString(directory.resolve("own.yaml"), rules);
+    }
+
     @Test
-    void thePlainRulesOfTheManualFire() throws Exception {
-        String rules = Files.readAllLines(Rules.FILE.resolveSibling("README.md")).stream()
-                .filter(line -> line.startsWith("- {alert: "))
-                .collect(Collectors.joining("\n  ", "groups:\n- name: own\n  rules:\n  ", "\n"));
-        Path file = Files.writeString(directory.resolve("own.yaml"), rules);
+    void eachRuleOfTheManualFiresDespiteFailedScrapes() throws Exception {
+        Path file = rulesOfTheManual();
         play(Store.PROMETHEUS, file, "essential", (node, pod) -> {
             node.repeat(20 * MINUTE, 1, () -> pod.throttle(10));
             pod.oomKill();
+            for (int outage = 0; outage < 3; outage++) {
+                node.repeat(1, 9 * MINUTE, () -> node.setScraperUp(true));
+                node.repeat(1, 30, () -> node.setScraperUp(false));
+            }
+            node.setScraperUp(true);
         });
-
         expectOnce("CpuThrottled", 15, 22);
         expectOnce("OomKill", 20, 36);
+        for (JsonNode rule : Rules.all(file)) {
+            ruler.expect("group(" + SimulatedRuler.firing("min", "alertname=" + rule.path("alert")) + ")", "{}");
+        }
+        ruler.check(directory);
+    }
+
+    @Test
+    void theRulesOfTheManualCoverThePodsOwnCgroup() throws Exception {
+        play(Store.PROMETHEUS, rulesOfTheManual(), "essential", (node, first) -> {
+            TestPod pod = node.runWithSidecar("shop", "web-0");
+            String cgroup = PlainNode.podPath(3);
+            pod.resize(0, 256);
+            node.node.write(cgroup, "cpu.max", "20000 100000\n");
+            node.repeat(20 * MINUTE, 1, () -> {
+                long seconds = node.second() - CALM;
+                node.node.write(
+                        cgroup,
+                        "cpu.stat",
+                        PlainNode.cpuStat(200_000 * seconds, 10 * seconds, 10 * seconds, 800_000 * seconds));
+                node.node.write(
+                        PlainNode.containerPath(3, 4), "cpu.stat.local", "throttled_usec " + 800_000 * seconds + "\n");
+                pod.main.run(200, 800);
+            });
+            node.node.count(cgroup, PlainNode.Event.OOM, 1);
+            node.node.count(cgroup, PlainNode.Event.OOM_KILL, 1);
+        });
+        expectOnce("CpuThrottled", 15, 22);
+        expectOnce("OomKill", 20, 36);
+        ruler.expect("ALERTS{container!='', alertname='OomKill'} offset 45m");
         ruler.check(directory);
     }
 

@@ -59,7 +59,8 @@ public final class RunningAlertmanager implements AutoCloseable {
             exchange.close();
         });
         webhook.start();
-        String config = route.replace(
+        String config = route.replaceFirst("  repeat_interval: .*\n", "")
+                .replace(
                         "https://chat.example.com",
                         "http://127.0.0.1:" + webhook.getAddress().getPort())
                 .replace(

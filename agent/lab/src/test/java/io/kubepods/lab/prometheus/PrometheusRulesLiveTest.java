@@ -37,6 +37,7 @@ class PrometheusRulesLiveTest {
         promtool("test", "rules", RULES.resolve("owners.test.yaml").toString());
         promtool("check", "rules", Rules.PORTABLE.toString());
         promtool("test", "rules", RULES.resolve("portable.test.yaml").toString());
+        promtool("test", "rules", RULES.resolve("workloads.test.yaml").toString());
     }
 
     /** The recipe of the manual for a ruler that rejects the template function query. */

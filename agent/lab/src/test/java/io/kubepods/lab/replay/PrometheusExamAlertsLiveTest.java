@@ -11,6 +11,7 @@ import io.kubepods.agent.support.Rules;
 import io.kubepods.lab.alerts.RunningAlertmanager;
 import io.kubepods.lab.alerts.SimulatedRuler;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,9 +26,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** Compares the portable alerts with the classic ones on each wave of the exam. A trouble has a namespace of its own. */
+/** Compares the portable alerts with the classic ones, and those by workload with the portable ones, on each wave of the exam. A trouble has a namespace of its own. */
 class PrometheusExamAlertsLiveTest {
-    private static final String PORTABLE = "min by (namespace) (" + SimulatedRuler.firing("min", "alert!=''") + ")";
+    private static final String PORTABLE =
+            "min by (namespace) (" + SimulatedRuler.firing("min", "alert!='', form=''") + ")";
+
+    private static final String WANTED = "min by (namespace, alertname) ("
+            + SimulatedRuler.firing("min", "alert!~'|node_oom_victim', muted_by='', form=''") + ")";
+    private static final String BY_WORKLOAD =
+            "min by (namespace, alertname) (" + SimulatedRuler.firing("min", "form='workload'") + ")";
 
     /** The exam deletes this pod before its second kill is scraped. Only a classic alert begins for a deleted pod. */
     private static final String DELETED = "throttled-until-probe-fails";
@@ -66,7 +73,10 @@ class PrometheusExamAlertsLiveTest {
     @ParameterizedTest
     @MethodSource("waves")
     void eachTroubleAlertsOnceAndNoLater(Recording wave) throws Exception {
-        SimulatedRuler ruler = new SimulatedRuler(Rules.FILE, Rules.PORTABLE);
+        Path byWorkload = Files.writeString(
+                directory.resolve("workloads.yaml"),
+                Files.readString(Rules.WORKLOADS).replace("labels: {", "labels: {form: workload, "));
+        SimulatedRuler ruler = new SimulatedRuler(Rules.FILE, Rules.PORTABLE, byWorkload);
         List<List<Sample>> scrapes = new ArrayList<>();
         MetricSettings settings = new MetricSettings(Map.of(), Profile.of("alerts", List.of()), Set.of());
         Replay.watch(wave, directory, (plain, now) -> {
@@ -85,6 +95,7 @@ class PrometheusExamAlertsLiveTest {
             assertTrue(String.join(", ", messages).matches(MESSAGES), namespace + " has got " + messages);
         });
         ruler.expect("%1$s unless %2$s <= %1$s".formatted(CLASSIC, PORTABLE));
+        ruler.expect("%1$s unless %2$s <= %1$s".formatted(WANTED, BY_WORKLOAD));
         ruler.check(directory);
     }
 

@@ -127,6 +127,7 @@ final class PodFields {
         Fields annotations = ofWorkload
                 .with(NAME, PodReader.CONFIG_MIRROR, PodReader.CONFIG_SOURCE, VirtualPod.NAMESPACE)
                 .with(MESSAGE, Pod.ACCEPT)
+                .with(WORD, Pod.DELAY_THRESHOLD, Pod.MEMORY_THRESHOLD)
                 .with(value(PodLimits.ALL_ANNOTATIONS), VirtualPod.OWNERS, VirtualPod.LABELS)
                 .withOthers(
                         value(PodLimits.ALL_ANNOTATIONS),

@@ -39,6 +39,9 @@ public final class PodReader {
     /** How the API server writes a time. Each 0 stands for a digit. */
     private static final String TIME = "0000-00-00T00:00:00Z";
 
+    private static final Set<String> THRESHOLDS = Set.of(Pod.DELAY_THRESHOLD, Pod.MEMORY_THRESHOLD);
+    private static final Set<String> COMPLETING = Set.of("Never", "OnFailure");
+
     private PodReader() {}
 
     /**
@@ -85,10 +88,12 @@ public final class PodReader {
                         spec,
                         hasEnded(pod),
                         WorkloadReader.read(metadata, isStatic, text(pod.path("spec"), "nodeName")),
-                        labels(metadata.path("labels"), labels)),
+                        select(metadata.path("labels"), labels)),
                 LifecycleReader.read(pod),
                 spec.isTooLarge() ? StorageSpec.NONE : StorageSpecReader.read(pod.path("spec")),
-                accepted(metadata)));
+                accepted(metadata),
+                select(metadata.path("annotations"), THRESHOLDS),
+                COMPLETING.contains(text(pod.path("spec"), "restartPolicy"))));
     }
 
     /** @param metadata of a pod, or of a workload's template */
@@ -103,7 +108,7 @@ public final class PodReader {
                         .toList();
     }
 
-    private static Map<String, String> labels(JsonNode all, Set<String> keys) {
+    private static Map<String, String> select(JsonNode all, Set<String> keys) {
         Map<String, String> labels = new HashMap<>();
         for (String key : keys) {
             if (all.has(key)) {

@@ -25,6 +25,8 @@ import java.util.Objects;
 import java.util.Set;
 
 public final class CpuContention implements Check {
+    public static final String ID = "cpu_contention";
+
     /** An idle container has no share of waiting. */
     private static final double IDLE_CORES = 0.001;
 
@@ -35,7 +37,7 @@ public final class CpuContention implements Check {
     @Override
     public Kind kind() {
         return new Kind(
-                        "cpu_contention",
+                        ID,
                         Scope.RUNNING_CONTAINER,
                         "Other work on the node delayed the container by 200 ms in 3 of the last 15 minutes, or it waited for CPUs in a quarter of the last minute."
                                 + " The threshold of 200 ms is 4/3 of `--throttle.delay-threshold`. Delays of a Job, and those in a container's first five minutes, do not count."
@@ -57,8 +59,8 @@ public final class CpuContention implements Check {
         Double share = measured.cpu().contention();
         Delay delay = measured.cpu().contentionDelay();
         if (delay != null && !RecurringDelay.isJob(facts)) {
-            RecurringDelay recurring =
-                    new RecurringDelay(facts, delay, ContentionDelay.threshold(facts.delayThreshold()));
+            RecurringDelay recurring = new RecurringDelay(
+                    facts, delay, ContentionDelay.threshold(facts.thresholds().delay()));
             if (recurring.exists()) {
                 return Result.of(delayed(facts, recurring));
             }

@@ -41,7 +41,7 @@ final class LimitDelay {
         this.limit = limit;
         this.owner = owner;
         delay = limit.delayOrUnknown();
-        recurring = new RecurringDelay(facts, delay, facts.delayThreshold().toMillis() / 1e3);
+        recurring = new RecurringDelay(facts, delay, facts.thresholds().delay().toMillis() / 1e3);
     }
 
     boolean isWarning() {
@@ -56,7 +56,11 @@ final class LimitDelay {
                 && !isWarning()
                 && !delay.isAtLimit()
                 && byOthers != null
-                && new RecurringDelay(facts, byOthers, ContentionDelay.threshold(facts.delayThreshold())).exists();
+                && new RecurringDelay(
+                                facts,
+                                byOthers,
+                                ContentionDelay.threshold(facts.thresholds().delay()))
+                        .exists();
     }
 
     private boolean isJob() {

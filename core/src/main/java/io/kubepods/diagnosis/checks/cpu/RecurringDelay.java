@@ -36,10 +36,12 @@ final class RecurringDelay {
         minutes = all.isEmpty() ? all : all.subList(0, (int) Math.min(all.size(), minutesAfterStart()));
     }
 
-    /** No client waits for a Job's single steps. */
+    /** No client waits for a Job's single steps, unless the Job says so with a threshold. */
     static boolean isJob(Facts facts) {
         Pod pod = facts.pod();
-        return pod != null && pod.workload().runsToCompletion();
+        return pod != null
+                && pod.workload().runsToCompletion()
+                && !facts.thresholds().isOwnDelay();
     }
 
     /** After a node's boot, the agent has not seen that a container is new. */

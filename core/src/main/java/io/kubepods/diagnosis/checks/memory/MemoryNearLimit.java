@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
@@ -14,29 +15,37 @@ import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.ContainerExit;
-import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.MemoryBound;
 import io.kubepods.model.runtime.RuntimeSettings;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 public final class MemoryNearLimit implements Check {
+    public static final String ID = "memory_near_limit";
+
     private static final double LOOKS_FULL = 0.8;
 
-    /** From 58 on, the working set is above 95 % of the limit. */
+    /** The warning begins this far below the threshold. Up to this much of the working set may be cache. */
+    private static final double MARGIN = 0.05;
+
+    /** From 58 on, the working set is above the threshold. */
     static final Trigger TRIGGER = Trigger.after(Alert.MEMORY_NEAR_LIMIT, 14).fromSeverity(58);
 
     @Override
     public Kind kind() {
         return new Kind(
-                        "memory_near_limit",
+                        ID,
                         Scope.RUNNING_CONTAINER,
                         "The container's memory is at 90 % of its limit, not counting the page cache and slab that the kernel can free. An OOM kill is close."
+                                + " With [another threshold](../deploy/rules/README.md#change-a-threshold), it begins 5 percentage points below that."
                                 + " It is a note if an option of the program, such as `-Xmx` or `GOMEMLIMIT`, should keep it below the limit. If the working set is high but mostly cache, there is only a note that says so.",
                         "Raise `limits.memory`, or let the program use less.")
                 .alerts(TRIGGER);
@@ -56,7 +65,7 @@ public final class MemoryNearLimit implements Check {
         long held = workingSet
                 - requireNonNullElse(memory.activeFileBytes(), 0L)
                 - requireNonNullElse(memory.reclaimableSlabBytes(), 0L);
-        if (!isNear(facts.measured(), facts.spec())) {
+        if (!isNear(facts.measured(), facts)) {
             return ofCache(workingSet, held, limit);
         }
         RuntimeSettings settings =
@@ -68,18 +77,40 @@ public final class MemoryNearLimit implements Check {
             return Result.of(problem.evidence(
                     "Its " + bound.option() + " of " + limit(bound.bytes()) + " should keep it below the limit."));
         }
-        return Result.of(problem.severity(60 * Math.min(1, share))
+        return Result.of(problem.severity(severity(share, facts))
                 .evidence(parts(memory))
-                .fix(fix(facts.measured().runtimeOrUnknown().heap(), limit))
+                .fix(fix(facts, workingSet, limit))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }
 
-    private static Step fix(@Nullable Heap heap, long limit) {
+    static double severity(double share, Facts facts) {
+        return 60
+                * Math.min(
+                        1,
+                        share
+                                + (Thresholds.DEFAULT.memory()
+                                        - facts.thresholds().memory()));
+    }
+
+    /** The usual advice leaves too little room for a lower threshold, so the alert would return. */
+    private static Raise raise(Facts facts, long workingSet, long limit) {
+        Raise raise = Raise.limit(Resource.MEMORY);
+        double threshold = facts.thresholds().memory();
+        if (threshold >= Thresholds.DEFAULT.memory()) {
+            return raise;
+        }
+        long enough = Resource.MEMORY.roundLimit(Math.round(workingSet / (threshold - 2 * MARGIN)));
+        return raise.with(
+                List.of(Edit.of(raise.setting(), limit(limit), QuantityText.bytes(enough))), Raise.Source.ESTIMATE);
+    }
+
+    private static Step fix(Facts facts, long workingSet, long limit) {
+        Heap heap = facts.measured().runtimeOrUnknown().heap();
         return heap != null && heap.isWholeRuntime() && heap.mayFollow(limit) && heap.bytes() > heap.fittingBytes(limit)
                 ? new Step.Advice("Set " + heap.optionFor(heap.fittingBytes(limit), limit)
                         + ". As long as that option follows the limit, the program may fill a higher one too.")
-                : Raise.limit(Resource.MEMORY);
+                : raise(facts, workingSet, limit);
     }
 
     private static boolean wasOomKilled(Facts facts) {
@@ -100,14 +131,20 @@ public final class MemoryNearLimit implements Check {
                 .evidence("The rest is cache, which the kernel can free."));
     }
 
-    static boolean isNear(Measurements container, PodSpec spec) {
+    static boolean isNear(Measurements container, Facts facts) {
         Measurements.Memory memory = container.memory();
-        return spec.hasOwnMemoryLimit(container.container())
-                && LimitUse.isNear(share(
-                        memory.workingSetBytes(),
-                        memory.activeFileBytes(),
-                        memory.reclaimableSlabBytes(),
-                        memory.limitBytes()));
+        return facts.spec().hasOwnMemoryLimit(container.container())
+                && isNear(
+                        share(
+                                memory.workingSetBytes(),
+                                memory.activeFileBytes(),
+                                memory.reclaimableSlabBytes(),
+                                memory.limitBytes()),
+                        facts);
+    }
+
+    static boolean isNear(double shareWithoutCache, Facts facts) {
+        return shareWithoutCache >= facts.thresholds().memory() - MARGIN;
     }
 
     /** Leaves out what the kernel can free. Returns NaN without a working set or a limit. */

@@ -8,7 +8,6 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
-import io.kubepods.measure.LimitUse;
 import io.kubepods.model.kubelet.PodMemoryLimit;
 
 public final class PodMemoryNearLimit implements Check {
@@ -28,18 +27,20 @@ public final class PodMemoryNearLimit implements Check {
         Long limit = pod.limitBytes();
         PodMemoryLimit source = PodMemoryLimit.of(facts.spec());
         boolean isContainersProblem = source != PodMemoryLimit.POD_LEVEL
-                && facts.running().stream().anyMatch(each -> MemoryNearLimit.isNear(each, facts.spec()));
+                && facts.running().stream().anyMatch(each -> MemoryNearLimit.isNear(each, facts));
         if (limit == null
                 || isContainersProblem
-                || !LimitUse.isNear(MemoryNearLimit.share(
-                        pod.workingSetBytes(), pod.activeFileBytes(), pod.reclaimableSlabBytes(), limit))) {
+                || !MemoryNearLimit.isNear(
+                        MemoryNearLimit.share(
+                                pod.workingSetBytes(), pod.activeFileBytes(), pod.reclaimableSlabBytes(), limit),
+                        facts)) {
             return Result.FINE;
         }
         double share = MemoryNearLimit.share(pod.workingSetBytes(), null, null, limit);
         MemoryParts users = new MemoryParts();
         facts.running().forEach(each -> users.add(each.memory().workingSetBytes(), "in container " + each.container()));
         return Result.of(Problem.titled("at " + percent(share) + " of the pod's memory limit of " + limit(limit))
-                .severity(60 * Math.min(1, share))
+                .severity(MemoryNearLimit.severity(share, facts))
                 .evidence(users.sentence(pod.workingSetBytes(), "in its working set"))
                 .fix("Find out what fills the memory.")
                 .then(Raise.podMemory(source, Raise.When.IF_NEEDED))

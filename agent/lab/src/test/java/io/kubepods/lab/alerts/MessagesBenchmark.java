@@ -1,0 +1,107 @@
+package io.kubepods.lab.alerts;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.agent.support.Rules;
+import io.kubepods.lab.alerts.FiringAlerts.Firing;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Counts the messages for each {@link Story}, until its alerts have resolved. A real Alertmanager gets the alerts 300 times as fast as they
+ * happened, and its waiting times are as much shorter. All stories run together, each as a cluster of its own.
+ */
+class MessagesBenchmark {
+    private static final int MINUTES_AFTER = 100;
+    private static final Duration SCRAPE = Duration.ofMillis(100);
+    private static final List<Path> FILES = List.of(Rules.PORTABLE, Rules.WORKLOADS);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void countMessages() throws Exception {
+        List<Firing> all = new ArrayList<>();
+        for (Story story : Story.ALL) {
+            all.addAll(play(story));
+        }
+        try (RunningAlertmanager stack =
+                        alertmanager(RunningAlertmanager.STACK.replace("[namespace", "[cluster, namespace"));
+                RunningAlertmanager ours = alertmanager(RunningAlertmanager.shippedRoute())) {
+            deliver(all, List.of(stack, ours));
+            System.out.println(
+                    "| trouble | by pod, the stack's route | by pod, our route | by workload, the stack's route | by workload, our route |");
+            for (Story story : Story.ALL) {
+                System.out.println(FILES.stream()
+                        .flatMap(file ->
+                                Stream.of(stack, ours).map(route -> Long.toString(count(route, cluster(story, file)))))
+                        .collect(Collectors.joining(" | ", "| " + story.title() + " | ", " |")));
+            }
+            Story.ALL.forEach(story -> assertTrue(count(stack, cluster(story, Rules.PORTABLE)) > 0, story.title()));
+        }
+    }
+
+    private static String cluster(Story story, Path file) {
+        return story.title() + " " + file.getFileName();
+    }
+
+    private List<Firing> play(Story story) throws IOException, InterruptedException {
+        Path own = Files.createTempDirectory(directory, "story");
+        List<Firing> all = new ArrayList<>();
+        try (AlertCluster cluster = new AlertCluster(own)) {
+            cluster.pass(Story.MINUTES, story.script().start(cluster));
+            cluster.pass(MINUTES_AFTER);
+            try (FiringAlerts alerts =
+                    new FiringAlerts(own, cluster, (node, scrape) -> Map.of("instance", "node-" + node))) {
+                for (Path file : FILES) {
+                    List<Firing> found = alerts.of(file);
+                    found.forEach(each -> each.labels().put("cluster", cluster(story, file)));
+                    all.addAll(found);
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Both routes wait 30 s for a group, 5 minutes between its messages, and 12 hours before they repeat one. */
+    private RunningAlertmanager alertmanager(String route) throws IOException {
+        return new RunningAlertmanager(Files.createTempDirectory(directory, "route"), route, "100ms", "1s", "144s");
+    }
+
+    private static void deliver(List<Firing> all, List<RunningAlertmanager> routes) throws IOException {
+        long start = System.nanoTime();
+        for (int scrape = 0; scrape < 2 * (Story.MINUTES + MINUTES_AFTER + 10); scrape++) {
+            for (RunningAlertmanager route : routes) {
+                route.post(at(scrape, all, Firing::from), at(scrape, all, Firing::to));
+            }
+            LockSupport.parkNanos(start + (scrape + 1) * SCRAPE.toNanos() - System.nanoTime());
+        }
+    }
+
+    private static List<Map<String, String>> at(int scrape, List<Firing> all, ToIntFunction<Firing> time) {
+        return all.stream()
+                .filter(each -> time.applyAsInt(each) == scrape)
+                .map(Firing::labels)
+                .toList();
+    }
+
+    private static long count(RunningAlertmanager route, String cluster) {
+        return route.messages.stream()
+                .filter(each -> each.at("/groupLabels/cluster").asString().equals(cluster))
+                .count();
+    }
+}

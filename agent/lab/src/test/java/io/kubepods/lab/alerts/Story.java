@@ -1,0 +1,130 @@
+package io.kubepods.lab.alerts;
+
+import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.TestPod;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/** A trouble in a cluster, which goes on for six hours. */
+record Story(String title, Script script) {
+    static final int MINUTES = 360;
+    private static final int MINUTE = 60;
+    private static final int HOUR = 3_600;
+
+    /** Starts the pods, and returns what happens in each second. */
+    interface Script {
+        IntConsumer start(AlertCluster cluster);
+    }
+
+    static final List<Story> ALL = List.of(
+            new Story("30 replicas, each delayed about every six minutes", Story::rareDelays),
+            new Story("30 throttled replicas, with an autoscaler and a rollout", Story::autoscaler),
+            new Story("30 replicas, each OOM-killed every two hours", cluster -> kills(cluster, 30, 2 * HOUR)),
+            new Story(
+                    "a CronJob that is killed in each run, every 30 minutes", cluster -> cronJob(cluster, 30 * MINUTE)),
+            new Story("a pod that is killed every 45 minutes", cluster -> kills(cluster, 1, 45 * MINUTE)),
+            new Story("one noisy pod with 40 neighbours", cluster -> noisyPod(cluster.nodes.get(0), 40)),
+            new Story("a node's OOM with ten victims", Story::nodeOom),
+            new Story("38 backups and builds that use their whole limit", Story::batch));
+
+    private static IntConsumer rareDelays(AlertCluster cluster) {
+        List<TestPod> pods = cluster.deploy("web", 30);
+        return second -> pods.stream()
+                .filter(pod -> cluster.random.nextInt(6 * MINUTE) == 0)
+                .forEach(pod -> pod.throttle(5));
+    }
+
+    /** The number of replicas changes every ten minutes. After three hours, a rollout replaces all of them within five minutes. */
+    private static IntConsumer autoscaler(AlertCluster cluster) {
+        List<TestPod> pods = cluster.deploy("web", 30);
+        return second -> {
+            if (second % (10 * MINUTE) == 0) {
+                int wanted = 25 + cluster.random.nextInt(6);
+                pods.addAll(cluster.deploy("web", Math.max(0, wanted - pods.size())));
+                while (pods.size() > wanted) {
+                    pods.remove(cluster.random.nextInt(pods.size())).delete();
+                }
+            }
+            if (second >= 3 * HOUR && second < 3 * HOUR + 5 * MINUTE && second % 10 == 0) {
+                pods.remove(0).delete();
+                pods.addAll(cluster.deploy("web", 1));
+            }
+            if (second % 20 == 0) {
+                pods.forEach(pod -> pod.throttle(8));
+            }
+        };
+    }
+
+    static IntConsumer kills(AlertCluster cluster, int replicas, int interval) {
+        List<TestPod> pods = cluster.deploy("web", replicas);
+        int[] offsets = cluster.random.ints(replicas, 1, interval).toArray();
+        return second -> IntStream.range(0, replicas)
+                .filter(pod -> second % interval == offsets[pod])
+                .forEach(pod -> pods.get(pod).oomKill());
+    }
+
+    /** Each run is on another node. The last failed pod stays, as by default. */
+    static IntConsumer cronJob(AlertCluster cluster, int interval) {
+        Deque<TestPod> runs = new ArrayDeque<>();
+        return second -> {
+            if (second % interval == 0) {
+                runs.add(cluster.run("CronJob", "shop", "report"));
+            } else if (second % interval == 2 * MINUTE) {
+                runs.getLast().killProcess();
+            } else if (second % interval == 2 * MINUTE + 1) {
+                runs.getLast().fail(137, "OOMKilled");
+                if (runs.size() > 1) {
+                    runs.remove().delete();
+                }
+            }
+        };
+    }
+
+    /** The neighbours are workloads of ten namespaces. */
+    static IntConsumer noisyPod(AlertNode node, int neighbours) {
+        List<TestPod> servers = IntStream.range(0, neighbours)
+                .mapToObj(i -> node.runUnlimited("Deployment", "team" + i % 10, "web" + i + "-0", 150))
+                .toList();
+        TestPod encoder = node.runUnlimited("Deployment", "media", "encoder-0", 1_000);
+        return second -> {
+            node.addPressure("", "cpu.pressure", 950);
+            servers.forEach(each -> each.main.run(100, 400));
+            encoder.main.run(12_000, 300);
+        };
+    }
+
+    /** The victims are workloads of five namespaces, and are killed 20 s apart. */
+    static IntConsumer nodeOom(AlertCluster cluster) {
+        Iterator<TestPod> victims = IntStream.range(0, 10)
+                .mapToObj(i -> cluster.nodes.get(0).run("Deployment", "team" + i % 5, "web" + i + "-0"))
+                .toList()
+                .iterator();
+        return second -> {
+            if (second > MINUTE && second % 20 == 0 && victims.hasNext()) {
+                victims.next().main.killForNode();
+            }
+        };
+    }
+
+    /** One starts every eight minutes, and runs for half an hour. They are pods of CronJobs, of Jobs, and without an owner. */
+    static IntConsumer batch(AlertCluster cluster) {
+        Map<Integer, TestPod> byEnd = new HashMap<>();
+        return second -> {
+            int run = second / (8 * MINUTE);
+            if (second % (8 * MINUTE) == 0 && run < 38) {
+                byEnd.put(
+                        second + 30 * MINUTE,
+                        cluster.run(List.of("CronJob", "Job", "").get(run % 3), "ci", "work" + run));
+            }
+            Optional.ofNullable(byEnd.remove(second)).ifPresent(TestPod::succeed);
+            byEnd.values().forEach(pod -> pod.throttle(10));
+        };
+    }
+}

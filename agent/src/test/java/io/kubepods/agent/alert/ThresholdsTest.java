@@ -1,0 +1,111 @@
+package io.kubepods.agent.alert;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.TestPod;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A pod's annotations decide when it alerts. Its limits are 200m and 256Mi. */
+class ThresholdsTest {
+    private static final String DELAY = "kubepods-exporter/delay-threshold";
+    private static final String MEMORY = "kubepods-exporter/memory-threshold";
+
+    private AlertNode node;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        node = new AlertNode(directory, "verdicts", 30);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private List<String> labels(String name) {
+        return node.spans().stream()
+                .map(span -> span.labels().getOrDefault(name, ""))
+                .toList();
+    }
+
+    private void assertAnswer(int alerts, boolean isValid) {
+        String answer = node.explain("web-0");
+        assertEquals(alerts, node.spans().size(), answer);
+        assertEquals(
+                !isValid, answer.contains("so the default applies") && answer.contains("-threshold must be a"), answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5s, 0, true", "500ms, 1, true", "5, 1, false", "1m, 1, false", "'', 1, false"})
+    void aDelayOfASecond(String threshold, int alerts, boolean isValid) throws IOException {
+        TestPod pod = node.run("shop", "web-0");
+        pod.annotate(DELAY, threshold);
+        node.repeat(18, 60, () -> pod.throttle(12));
+
+        assertAnswer(alerts, isValid);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "85%, 220, 1, true",
+        "85%, 215, 0, true",
+        "99%, 250, 0, true",
+        "100%, 256, 0, true",
+        "0.85, 220, 0, false",
+        "85, 250, 1, false"
+    })
+    void aWorkingSet(String threshold, int mebibytes, int alerts, boolean isValid) throws IOException {
+        TestPod pod = node.run("shop", "web-0");
+        pod.annotate(MEMORY, threshold);
+        pod.use(mebibytes);
+        node.pass(16 * 60);
+
+        assertAnswer(alerts, isValid);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"60%", "85%", "95%"})
+    void theRecommendedLimitEndsTheAlert(String threshold) throws IOException {
+        TestPod pod = node.run("shop", "web-0");
+        pod.annotate(MEMORY, threshold);
+        pod.use(248);
+        node.pass(16 * 60);
+        List<Sample> last = node.scrapes.get(node.scrapes.size() - 1);
+        int mebibytes = (int) Exposition.of(last, "kubepods_alert_recommended_limit_bytes")
+                        .get(0)
+                        .value()
+                >> 20;
+        pod.resize(200, mebibytes);
+        node.pass(20 * 60);
+
+        assertEquals(List.of(mebibytes + "Mi"), labels("recommended"));
+    }
+
+    @Test
+    void aJobIsMutedUntilItSetsAThreshold() throws IOException {
+        TestPod pod = node.runJob("ci", "build-0");
+        node.repeat(18 * 60, 1, () -> pod.throttle(10));
+        assertTrue(node.explain("build-0").contains("leave it out, because the pod runs to completion"));
+        node.agent.stop();
+        node.startAgent();
+        node.repeat(5 * 60, 1, () -> pod.throttle(10));
+        assertEquals(List.of("batch"), labels("muted_by"));
+
+        pod.annotate(DELAY, "5s");
+        node.repeat(2 * 60, 1, () -> pod.throttle(10));
+        assertEquals(List.of("batch", ""), labels("muted_by"));
+    }
+}

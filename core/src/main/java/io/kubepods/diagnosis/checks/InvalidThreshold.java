@@ -1,0 +1,33 @@
+package io.kubepods.diagnosis.checks;
+
+import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.Problem;
+import io.kubepods.model.kubelet.Pod;
+import java.util.List;
+
+public final class InvalidThreshold implements Check {
+    private static final String FIX = "Correct the annotation in the pod's template.";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                "invalid_threshold",
+                Scope.POD,
+                "A note that the annotation `" + Pod.DELAY_THRESHOLD + "` or `" + Pod.MEMORY_THRESHOLD
+                        + "` has an invalid value. The agent uses its default.",
+                FIX);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        List<String> errors = facts.thresholds().errors();
+        if (errors.isEmpty()) {
+            return Result.FINE;
+        }
+        Problem.Builder note = Problem.titled("an annotation has an invalid threshold, so the default applies")
+                .fix(FIX);
+        errors.forEach(note::evidence);
+        return Result.of(note);
+    }
+}

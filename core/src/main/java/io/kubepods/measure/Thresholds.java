@@ -1,0 +1,72 @@
+package io.kubepods.measure;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kubepods.model.kubelet.DurationText;
+import io.kubepods.model.kubelet.Pod;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When a limit deserves an alert. The agent's flags set these values, and a pod's annotations replace them.
+ *
+ * @param delay the recurring delay by a CPU limit
+ * @param memory the working set's share of a memory limit
+ * @param isOwnDelay true if the pod has set the delay
+ * @param errors a sentence for each annotation that is ignored
+ */
+public record Thresholds(Duration delay, double memory, boolean isOwnDelay, List<String> errors) {
+    /** The delay is between that of a single period, which most limits cause now and then, and that of two. */
+    public static final Thresholds DEFAULT = new Thresholds(Duration.ofMillis(150), 0.95);
+
+    /** A container that is throttled for longer counts as always at its limit. */
+    private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
+
+    private static final Pattern PERCENT = Pattern.compile("([5-9]\\d(?:\\.\\d{1,3})?|100) ?%");
+
+    public Thresholds(Duration delay, double memory) {
+        this(delay, memory, false, List.of());
+    }
+
+    /** Applies the pod's annotations. */
+    public Thresholds of(@Nullable Pod pod) {
+        if (pod == null || pod.thresholds().isEmpty()) {
+            return this;
+        }
+        List<String> ignored = new ArrayList<>();
+        Optional<Duration> ownDelay = read(pod, Pod.DELAY_THRESHOLD, Thresholds::parseDelay, ignored);
+        Optional<Double> ownMemory = read(pod, Pod.MEMORY_THRESHOLD, Thresholds::parseMemory, ignored);
+        return new Thresholds(ownDelay.orElse(delay), ownMemory.orElse(memory), ownDelay.isPresent(), ignored);
+    }
+
+    private static <T> Optional<T> read(
+            Pod pod, String key, BiFunction<String, String, T> parser, List<String> errors) {
+        try {
+            return Optional.ofNullable(pod.thresholds().get(key)).map(text -> parser.apply(key, text.strip()));
+        } catch (IllegalArgumentException e) {
+            errors.add(requireNonNull(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    /** @throws IllegalArgumentException with a sentence for the user */
+    public static Duration parseDelay(String setting, String text) {
+        return DurationText.parse(setting, text, LONGEST_DELAY);
+    }
+
+    /** @throws IllegalArgumentException with a sentence for the user */
+    public static double parseMemory(String setting, String text) {
+        Matcher percent = PERCENT.matcher(text);
+        if (!percent.matches()) {
+            throw new IllegalArgumentException(setting + " must be a percentage from 50% to 100%, such as 85%, but is "
+                    + (text.isEmpty() ? "empty" : text) + ".");
+        }
+        return Double.parseDouble(percent.group(1)) / 100;
+    }
+}
