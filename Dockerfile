@@ -4,7 +4,8 @@
 FROM --platform=$BUILDPLATFORM docker.io/library/eclipse-temurin:25-jdk AS build
 WORKDIR /src
 COPY . .
-RUN ./mvnw --batch-mode --no-transfer-progress --quiet -Pquick package
+ARG COMMIT
+RUN ./mvnw --batch-mode --no-transfer-progress --quiet -Pquick package ${COMMIT:+"-Dgit.commit.id.abbrev=$COMMIT"}
 
 FROM docker.io/library/eclipse-temurin:25-jdk AS runtime
 # What jdeps finds, less java.desktop, java.sql and jdk.jfr, which libraries use only where they are there.
@@ -16,13 +17,15 @@ COPY --from=build /src/agent/target/kubepods-exporter.jar ./
 RUN library=com/sun/jna/linux-$(uname -m | tr _ -)/libjnidispatch.so && \
     jar --extract --file kubepods-exporter.jar "$library" && mv "$library" . && rm -r com
 COPY deploy/java.options ./
-COPY deploy/train deploy/StaticApiServer.java /tmp/
+COPY deploy/image/train deploy/image/StaticApiServer.java /tmp/
 RUN grep -v AOTCache java.options >/tmp/options && /tmp/train app.aot /opt/jre/bin/java @/tmp/options
 
 # glibc, certificates, users, and no shell.
 FROM gcr.io/distroless/base-nossl-debian13:nonroot
 COPY --from=runtime /opt/jre /opt/jre
 COPY --from=runtime /opt/kubepods-exporter /opt/kubepods-exporter
+ARG COMMIT
+LABEL org.opencontainers.image.title=kubepods-exporter org.opencontainers.image.revision=$COMMIT
 ENV PATH=/opt/jre/bin
 # glibc would keep free memory in an arena for each thread.
 ENV MALLOC_ARENA_MAX=1

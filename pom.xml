@@ -35,19 +35,19 @@
     <errorprone.version>2.42.0</errorprone.version><!-- the last that runs on JDK 17 -->
     <bcrypt.version>0.10.2</bcrypt.version>
     <fabric8.version>8.0.0</fabric8.version>
-    <jackson.version>3.2.4</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jna.version>5.19.1</jna.version>
     <jspecify.version>1.0.1</jspecify.version><!-- micrometer asks for 1.0.1 -->
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
-    <logback.version>1.6.8</logback.version>
-    <micrometer.version>1.17.3</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
-    <prometheus.version>1.7.0</prometheus.version><!-- what micrometer-registry-prometheus brings -->
+    <prometheus.version>1.10.0</prometheus.version><!-- what micrometer-registry-prometheus brings -->
     <slf4j.version>2.0.20</slf4j.version>
 
     <!-- The profile lint sets these two. -->
@@ -500,7 +500,7 @@
       <id>node-lab</id>
       <properties>
         <unit.tests.skip>true</unit.tests.skip>
-        <packaged.tests>%regex[.*/(NodeLab|NodeLabKind|Cluster|Exam|Terminations|Helm|Plugin|PluginAlone|Neighbours)LiveTest.*]</packaged.tests>
+        <packaged.tests>%regex[.*/(NodeLab|NodeLabKind|Cluster|Exam|Terminations|Helm|Plugin|PluginAlone|Neighbours|Upgrade)LiveTest.*]</packaged.tests>
         <packaged.tests.required>true</packaged.tests.required>
       </properties>
     </profile>
@@ -515,7 +515,7 @@
         <packaged.tests.at.once>5</packaged.tests.at.once><!-- most of their time they wait for scrapes -->
       </properties>
     </profile>
-    <!-- ./mvnw -Pkubectl verify: the plugin beside the real kubectl that deploy/check installs, and its launcher. -->
+    <!-- ./mvnw -Pkubectl verify: the plugin beside the real kubectl that deploy/checks/chart installs, and its launcher. -->
     <profile>
       <id>kubectl</id>
       <properties>

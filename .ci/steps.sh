@@ -105,7 +105,7 @@ grafana_types() {
   node validate.js
 }
 
-chart() { deploy/check; }
+chart() { deploy/checks/chart; }
 
 lab_timer() { agent/lab/timer-test; }
 
@@ -168,7 +168,7 @@ exam() { # CLASSES REGEX_OF_TROUBLES
   copy=$logs/exam-build packaged_tests "$1" -Dkubepods.image="$logs/image.tar" -Dexam.only="$2"
 }
 
-same_jar() { beside && apart_from_exam && deploy/check-jar; }
+same_jar() { beside && apart_from_exam && deploy/checks/jar; }
 
 # Builds from the exam's copy, in which no other step writes before the image is ready.
 image() { beside && "$logs/exam-build/deploy/check-image" --archive "$logs/image.tar"; }

@@ -229,6 +229,8 @@
                     <Multi-Release>true</Multi-Release>
                     <Implementation-Title>kubepods-exporter</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
+                    <!-- Java has no accessor for an entry with a name of our own. -->
+                    <Specification-Version>${git.commit.id.abbrev}</Specification-Version>
                   </manifestEntries>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
@@ -279,6 +281,39 @@
   </build>
 
   <profiles>
+    <!-- Without git, -Dgit.commit.id.abbrev=COMMIT names the build, as in the Dockerfile. -->
+    <profile>
+      <id>git</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../.git</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>io.github.git-commit-id</groupId>
+            <artifactId>git-commit-id-maven-plugin</artifactId>
+            <version>9.2.0</version>
+            <configuration>
+              <abbrevLength>8</abbrevLength>
+              <includeOnlyProperties>git.commit.id.abbrev</includeOnlyProperties>
+              <useNativeGit>true</useNativeGit><!-- JGit takes a worktree for its main checkout -->
+              <failOnNoGitDirectory>false</failOnNoGitDirectory>
+              <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>revision</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>fuzz</id>
       <dependencies>

@@ -1,10 +1,10 @@
-# kubectl apply -k deploy/ puts an agent on every node, at level full. manifests/ is rendered from chart/ by check --update.
+# kubectl apply -k deploy/ puts an agent on every node, at level full. recommended/ adds scraping, alerts and dashboards.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - manifests/full.yaml # or minimal.yaml, or standard.yaml
-# The registry that you pushed the image to:
-# images: [{name: kubepods-exporter, newName: registry.example.com/kubepods-exporter}]
+# The image that you have pushed:
+# images: [{name: kubepods-exporter, newName: registry.example.com/kubepods-exporter, newTag: "COMMIT"}]
 # Keeps pods from reading reports about other namespaces:
 # patches:
 #   - target: {kind: DaemonSet}

@@ -27,7 +27,7 @@ image:
   registry: ""
   # The image without its tag. If it begins with a registry, no other registry is added.
   repository: kubepods-exporter
-  # Default: the chart's appVersion.
+  # Default: the chart's appVersion. Give each of your own builds a new tag, or an upgrade keeps the old image.
   tag: ""
   # sha256:…, used instead of the tag.
   digest: ""
@@ -96,15 +96,18 @@ revisionHistoryLimit: 10
 # After SIGTERM, the agent finishes open responses for up to 10 s.
 terminationGracePeriodSeconds: 15
 
-# Keeps OOM counts over restarts (--state.file).
+# Keeps OOM counts and open alerts over restarts (--state.file).
 state:
   # hostPath   counts survive upgrades
   # emptyDir   counts survive a restart of the container, but not of the pod
   # none       counts start from zero after each restart
-  # Default: hostPath at level full. The user of the other levels cannot write to a directory that the kubelet creates: emptyDir.
+  # Default: hostPath at level full or with prepareHostPath, and otherwise emptyDir.
   type: ""
-  # At the levels minimal and standard it must exist and be writable for user 10990.
+  # At the levels minimal and standard it must exist and be writable for user 10990, unless prepareHostPath is set.
   hostPath: /var/lib/kubepods-exporter
+  # Keep the state on the node at the levels minimal and standard. An init container gives the directory to the agent's user.
+  # It runs as root, with only the capability CHOWN.
+  prepareHostPath: false
 
 # Write verdicts as Events on the pod: OOM kills, leaks, evictions (--kube.events). Adds the permission to create events.
 kubeEvents: false
@@ -275,7 +278,7 @@ networkPolicy:
   # Allow connections only from the peers below, and to the API server; with kubelet.config or .stats also to the kubelet. Its probes always
   # pass.
   enabled: false
-  # NetworkPolicyPeers that may scrape. [] allows all.
+  # NetworkPolicyPeers that may scrape. [] allows all. openshift.clusterMonitoring adds the platform's Prometheus.
   from:
     - namespaceSelector:
         matchLabels:

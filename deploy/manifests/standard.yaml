@@ -1,4 +1,4 @@
-# Rendered from ../chart with level=standard by deploy/check --update.
+# Rendered from ../chart with level=standard by deploy/checks/chart --update.
 ---
 # Source: kubepods-exporter/templates/namespace.yaml
 apiVersion: v1

@@ -58,3 +58,14 @@ tests:
         description: "40 pods wait. At those moments, the Rollout media/encoder uses far more CPU than it requests. If its work can wait, set a lower CPU limit, and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods. Run: kubectl kubepods explain Rollout/encoder -n media"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
   - {alertname: KubepodsNodeCpuContention, eval_time: 31m}
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_agent_build_info{job="old"}', values: '1x20'}
+  - {series: 'kubepods_agent_dropped_total{job="old", list="ooms"}', values: '0x20'}
+  - {series: 'kubepods_agent_build_info{job="upgraded"}', values: '1x20'}
+  - {series: 'kubepods_agent_dropped_total{job="upgraded", list="alert_series"}', values: '_x5 0x15'}
+  - {series: 'kubepods_agent_alerts_disabled{job="disabled"}', values: '1x20'}
+  promql_expr_test:
+  - expr: count by (job) (last_over_time(ALERTS{alertname="KubepodsAgentWithoutAlerts", alertstate="firing"}[1h]))
+    eval_time: 20m
+    exp_samples: [{labels: '{job="old"}', value: 1}, {labels: '{job="disabled"}', value: 1}]

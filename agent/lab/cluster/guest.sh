@@ -14,36 +14,7 @@ set -eu
 share=$1 out=$1/out
 cd "$share/../../../.." # the repository
 . agent/lab/cluster/api.sh
-
-run_pod() { # NAME RESTART_POLICY LIMITS SCRIPT
-  await create lab/pods "{apiVersion: v1, kind: Pod, metadata: {name: $1, annotations: {note: café}},
-    spec: {restartPolicy: $2, volumes: [{name: tmp, emptyDir: {}}], containers: [
-    {name: main, image: 'lab/box:1', command: [sh, -c, '$4'], resources: {limits: {$3}}, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}" >/dev/null
-}
-allocate='dd if=/dev/zero of=/dev/null bs=64M count=1'
-
-has_new_agent() {
-  local found
-  found=$(api 'kubepods-exporter/pods?labelSelector=app.kubernetes.io/name=kubepods-exporter' |
-    jq -re '.items[].status | select(.containerStatuses[0].ready) | .podIP') && [[ $found != "${agent:-}" ]] && agent=$found
-}
-has_no_agent() { api kubepods-exporter/pods | jq -e '.items == []' >/dev/null; }
-upgrade() { helm upgrade kubepods-exporter deploy/chart --namespace kubepods-exporter --reuse-values "$@" >/dev/null; }
-
-selected() { api "../../../apis/monitoring.coreos.com/v1/$1?labelSelector=release=stack" | jq -e '.items[0].spec'; }
-
-# What the Operator makes of the PodMonitor.
-scrape_config() {
-  selected podmonitors | jq '.selector.matchLabels as $labels | .podMetricsEndpoints[0] | {
-    job_name: "podMonitor", honor_labels: .honorLabels, metrics_path: .path, scheme, scrape_interval: .interval,
-    kubernetes_sd_configs: [{role: "pod", namespaces: {names: ["kubepods-exporter"]}}],
-    relabel_configs: [
-      ($labels | to_entries[] | {action: "keep", source_labels: ["__meta_kubernetes_pod_label_" + (.key | gsub("\\W"; "_"))], regex: .value}),
-      {action: "keep", source_labels: ["__meta_kubernetes_pod_container_port_name"], regex: .port},
-      ({namespace: "namespace", pod: "pod_name", container: "pod_container_name"} | to_entries[]
-        | {source_labels: ["__meta_kubernetes_" + .value], target_label: .key}),
-      (.relabelings[] | with_entries(.key |= sub("Label"; "_label")))]}'
-}
+. agent/lab/cluster/monitoring.sh
 
 # Pod Security enforces baseline, as on Talos. Critical pods need a quota, as on GKE.
 restrict_admission() {
@@ -73,26 +44,10 @@ try_agent() { # NAMESPACE LABELS
     api "$1/pods?dryRun=All" --no-fail -H 'Content-Type: application/json' --data-binary @-
 }
 
-# It finds the agent as it would from a pod. The classic rules run beside the installed ones. They do not wait, and do not spare young containers.
-start_prometheus() {
-  local account=/var/run/secrets/kubernetes.io/serviceaccount
-  mkdir -p $account
-  cp /etc/kubernetes/pki/ca.crt $account/
-  token lab prometheus >$account/token
-  selected prometheusrules | jq '.groups |= map(select(.name | endswith("portable")))' >/run/portable.yaml
-  sed '/^    for: /d; s/< 300$/< 0/' deploy/rules/kubepods-exporter.rules.yaml >/run/rules.yaml
-  configure "scrape_configs: [$(scrape_config | jq -c .)]"
-  KUBERNETES_SERVICE_HOST=10.96.0.1 KUBERNETES_SERVICE_PORT=443 \
-    prometheus --config.file=/run/prometheus.yaml --storage.tsdb.path=/run/prometheus >"$out/prometheus.log" 2>&1 &
-}
-configure() { printf 'global: {evaluation_interval: 5s}\nrule_files: [rules.yaml, portable.yaml]\n%s\n' "$1" >/run/prometheus.yaml; }
-query() { curl -sf localhost:9090/api/v1/query --data-urlencode "query=$1"; }
-has_series() { query "$1" | jq -e '.data.result[0]' >/dev/null; }
-
 # Waits until the rules have seen the pod's OOM, whether the classic ones alert or not.
 capture() { # DIRECTORY POD
   await has_series "kubepods_container_oom_incidents_total{pod=\"$2\"} > 0"
-  await has_series "ALERTS{alert=\"oom\", pod=\"$2\"}"
+  await has_series "ALERTS{alert=\"oom\", workload=\"$2\"}"
   await has_series "timestamp(ALERTS{alertname=\"KubepodsThrottled\"}) > $(date +%s) + 6"
   mkdir "$out/$1"
   curl -sf "$agent:10990/metrics" >"$out/$1/metrics"
@@ -112,8 +67,11 @@ run_pod spinner Always 'cpu: 50m' 'while :; do :; done'
 run_pod bursts Always 'cpu: 50m' 'while sleep 20; do timeout 1 sh -c "while :; do :; done"; done'
 await pod_has old '.status.containerStatuses[0].restartCount > 0'
 
-REGISTRY='' STACK=stack bash -e "$share/readme.sh"
+REGISTRY='' STACK=stack COMMIT='' bash -e "$share/readme.sh"
 api 'kubepods-exporter/configmaps?labelSelector=grafana_dashboard=1' | jq -r '.items[].data | keys[]' >"$out/dashboards"
+write_rules
+# The classic rules run beside the installed ones. They do not wait, and do not spare young containers.
+sed '/^    for: /d; s/< 300$/< 0/' deploy/rules/kubepods-exporter.rules.yaml >/run/classic.rules.yaml
 start_prometheus
 await has_new_agent
 try_agent unlabelled '' >"$out/without-label"
@@ -125,7 +83,7 @@ run_pod first Never 'memory: 32Mi' "$allocate"
 await pod_has first '.status.phase == "Failed"'
 pkill -CONT -x prometheus
 capture installed first
-curl -sf localhost:9090/api/v1/alerts | jq -r '.data.alerts[] | select(.labels.alert == "oom" and .labels.pod == "first").annotations.description' >"$out/description"
+curl -sf localhost:9090/api/v1/alerts | jq -r '.data.alerts[] | select(.labels.alert == "oom" and .labels.workload == "first").annotations.description' >"$out/description"
 
 upgrade --set 'nodeSelector.kubernetes\.io/os=none'
 await has_no_agent
@@ -151,7 +109,7 @@ upgrade --set web.kubernetesAuth=true --set-json 'plugin.subjects=[{"kind": "Ser
 await has_new_agent
 try_tokens "${paths[@]}" >"$out/access"
 install_plugin "$2"
-KUBECONFIG=$oncall sh -c "$(grep -o 'kubectl kubepods explain [a-z -]*' "$out/description")" >"$out/cause"
+KUBECONFIG=$oncall sh -c "$(grep -o 'kubectl kubepods explain .*' "$out/description")" >"$out/cause"
 upgrade --set 'extraArgs={--web.telemetry-path=/version}'
 await has_new_agent
 try_tokens /version >"$out/moved"

@@ -14,7 +14,7 @@ install_agent() {
   if mkdir /run/oldest 2>/dev/null; then
     cp -r deploy/chart/{Chart.yaml,templates} /run/oldest/
     install -D deploy/chart/values.yaml /run/oldest/files/values.yaml
-    cp deploy/released-values/7c3463d.yaml /run/oldest/values.yaml
+    cp deploy/checks/released-values/7c3463d.yaml /run/oldest/values.yaml
     chart=/run/oldest upgrade --set web.privateReports=true,nameOverride=node-agent,plugin.prometheus=lab/prometheus-operated:9090 \
       --set-json 'plugin.subjects=[{"kind": "ServiceAccount", "name": "oncall", "namespace": "lab"}]' --set kubelet.stats=true,kubeEvents=true,plugin.logs=true
   fi

@@ -1,6 +1,6 @@
 {{- /*
 With --reuse-values, Helm replaces values.yaml by that of the installed chart, which lacks all later values. This adds their defaults to .Values.
-Every template begins with it. Helm hides values.yaml from templates, so files/values.yaml is a link to it.
+Every template begins with it. Helm hides values.yaml from templates, so files/values.yaml is a copy of it.
 */}}
 {{- define "kubepods-exporter.defaults" }}
 {{- include "kubepods-exporter.addMissing" (list .Values (.Files.Get "files/values.yaml" | fromYaml) "") }}

@@ -64,7 +64,21 @@ imagePullSecrets:
 {{- end }}
 
 {{- define "kubepods-exporter.state" -}}
-{{ .Values.state.type | default (eq .Values.level "full" | ternary "hostPath" "emptyDir") }}
+{{ .Values.state.type | default (or (eq .Values.level "full") .Values.state.prepareHostPath | ternary "hostPath" "emptyDir") }}
+{{- end }}
+
+{{- /* "true" if an init container gives the state's directory to the agent's user. */}}
+{{- define "kubepods-exporter.preparesState" -}}
+{{- if and .Values.state.prepareHostPath (ne .Values.level "full") (eq (include "kubepods-exporter.state" .) "hostPath") }}true{{ end }}
+{{- end }}
+
+{{- /* Takes a list: the root, an API version, and a kind. lookup finds nothing without a cluster, so helm template and Argo CD pass. */}}
+{{- define "kubepods-exporter.requireKind" }}
+{{- if not ((first .).Capabilities.APIVersions.Has (rest . | join "/")) }}
+{{- if lookup "v1" "Namespace" "" "kube-system" }}
+{{- fail (printf "This cluster has no kind %s, which comes with the Prometheus Operator. Install kube-prometheus-stack first. Or add --set podMonitor.enabled=false,serviceMonitor.enabled=false,prometheusRule.enabled=false, and read \"Prometheus without the Operator\" in deploy/README.md." (last .)) }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{- define "kubepods-exporter.webSecret" -}}

@@ -1,6 +1,7 @@
 {{- include "kubepods-exporter.defaults" . }}
 {{- $secret := include "kubepods-exporter.webSecret" . }}
 {{- $state := include "kubepods-exporter.state" . }}
+{{- $preparesState := eq (include "kubepods-exporter.preparesState" .) "true" }}
 {{- include "kubepods-exporter.refuse" . }}
 apiVersion: apps/v1
 kind: DaemonSet
@@ -56,6 +57,26 @@ spec:
       {{- with .Values.podSecurityContext }}
       securityContext:
         {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- if $preparesState }}
+      initContainers:
+        - name: prepare-state
+          image: {{ include "kubepods-exporter.image" . }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command: [java, -XX:-UsePerfData, -cp, kubepods-exporter.jar, io.kubepods.agent.state.ChangeOwner]
+          args: [/var/lib/kubepods-exporter, {{ (include "kubepods-exporter.securityContext" . | fromYaml).runAsUser | int64 | quote }}]
+          resources:
+            {{- toYaml .Values.resources | nindent 12 }}
+          securityContext:
+            runAsUser: 0
+            runAsNonRoot: false
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL], add: [CHOWN]}
+            seccompProfile: {type: RuntimeDefault}
+          volumeMounts:
+            - name: state
+              mountPath: /var/lib/kubepods-exporter
       {{- end }}
       containers:
         - name: exporter
@@ -182,7 +203,7 @@ spec:
         - name: state
           hostPath:
             path: {{ .Values.state.hostPath }}
-            type: {{ eq .Values.level "full" | ternary "DirectoryOrCreate" "Directory" }}
+            type: {{ or (eq .Values.level "full") $preparesState | ternary "DirectoryOrCreate" "Directory" }}
         {{- else if eq $state "emptyDir" }}
         - name: state
           emptyDir:

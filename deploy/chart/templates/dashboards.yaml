@@ -16,7 +16,5 @@ metadata:
 data:
   {{ base $path }}: |
     {{- toString $dashboard | nindent 4 }}
-{{- else }}
-{{- fail "The chart has no dashboards: files/dashboards, a link to the repository's dashboards/, was not packaged." }}
 {{- end }}
 {{- end }}

@@ -1,6 +1,7 @@
 {{- include "kubepods-exporter.defaults" . }}
 {{- range $kind, $monitor := dict "PodMonitor" .Values.podMonitor "ServiceMonitor" (include "kubepods-exporter.serviceMonitor" . | fromYaml) }}
 {{- if $monitor.enabled }}
+{{- include "kubepods-exporter.requireKind" (list $ ($monitor.apiVersion | default "monitoring.coreos.com/v1") $kind) }}
 {{- /* Fields that are not the chart's own belong to the endpoints or to the spec. */}}
 {{- $fields := omit $monitor "enabled" "apiVersion" "namespace" "labels" "additionalLabels" "annotations" "cadvisor" "cadvisorRelabelings" "cadvisorMetricRelabelings" "endpoint" "relabelings" }}
 {{- $ofSpec := list "attachMetadata" "labelLimit" "labelNameLengthLimit" "labelValueLengthLimit" "podTargetLabels" "sampleLimit" "scrapeClass" "scrapeClassicHistograms" "scrapeProtocols" "targetLabels" "targetLimit" }}

@@ -18,6 +18,11 @@ spec:
       {{- with .Values.networkPolicy.from }}
       from:
         {{- toYaml . | nindent 8 }}
+        {{- if $.Values.openshift.clusterMonitoring }}
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openshift-monitoring
+        {{- end }}
         - podSelector: # helm test
             matchLabels:
               app.kubernetes.io/name: {{ include "kubepods-exporter.chart" $ }}-test

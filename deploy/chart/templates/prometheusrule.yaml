@@ -1,6 +1,7 @@
 {{- include "kubepods-exporter.defaults" . }}
 {{- if .Values.prometheusRule.enabled }}
 {{- $settings := .Values.prometheusRule }}
+{{- include "kubepods-exporter.requireKind" (list . "monitoring.coreos.com/v1" "PrometheusRule") }}
 {{- $disabled := $settings.disabled | default list }}
 {{- if kindIs "map" $disabled }}
 {{- $disabled = list }}
@@ -8,7 +9,7 @@
 {{- if $isDisabled }}{{ $disabled = append $disabled $alert }}{{ end }}
 {{- end }}
 {{- end }}
-{{- $file := .Files.Get "files/rules/kubepods-exporter.rules.yaml" | required "The chart has no rules: files/rules, a link to the repository's deploy/rules/, was not packaged." }}
+{{- $file := .Files.Get "files/rules/kubepods-exporter.rules.yaml" }}
 {{- if get $settings.thresholds "KubepodsThrottledTooLong" }}
 {{- fail "prometheusRule.thresholds: the agent has the threshold of KubepodsThrottledTooLong. Set throttle.delayThreshold instead, for example to 500ms." }}
 {{- end }}

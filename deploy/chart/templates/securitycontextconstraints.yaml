@@ -1,6 +1,7 @@
 {{- include "kubepods-exporter.defaults" . }}
 {{- if and .Values.rbac.create (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
 {{- $full := eq .Values.level "full" }}
+{{- $preparesState := eq (include "kubepods-exporter.preparesState" .) "true" }}
 # OpenShift admits the agent's pods with what their level needs, and no more.
 apiVersion: security.openshift.io/v1
 kind: SecurityContextConstraints
@@ -18,13 +19,17 @@ allowHostPID: {{ ne .Values.level "minimal" }}
 allowHostPorts: false
 allowPrivilegedContainer: {{ $full }}
 allowPrivilegeEscalation: {{ $full }}
-allowedCapabilities: []
+allowedCapabilities: {{ $preparesState | ternary "[CHOWN]" "[]" }}
 defaultAddCapabilities: []
 requiredDropCapabilities: {{ $full | ternary "[]" "[ALL]" }}
 readOnlyRootFilesystem: true
 runAsUser:
+  {{- if $preparesState }}
+  type: RunAsAny
+  {{- else }}
   type: MustRunAs
   uid: {{ $full | ternary 0 10990 }}
+  {{- end }}
 seccompProfiles: {{ $full | ternary "[]" "[runtime/default]" }}
 seLinuxContext:
   type: RunAsAny

@@ -48,9 +48,7 @@ public final class Agent implements AutoCloseable {
                     new FileThread("web config file"));
             sources.sampler.settings().alertOnImpairments(Impairments.of(sources, loop, security));
             agentMetrics = new AgentMetrics(
-                    sources.sampler,
-                    Version.NUMBER,
-                    StatusFamilies.of(sources, loop, security),
+                    sources.sampler, Version.NUMBER, Version.COMMIT, StatusFamilies.of(sources, loop, security, config.metrics()),
                     config.metrics().profile());
             sources.awaitSpecsForDowntime();
             server = HttpServer.start(config.web().listenAddress(), routes(config), security);

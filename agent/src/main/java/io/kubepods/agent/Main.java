@@ -36,7 +36,7 @@ public final class Main implements Launcher {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(agent), "stop"));
         log.info(
                 "kubepods-exporter {} serves {} of {} on {}",
-                Version.NUMBER,
+                Version.BUILD,
                 config.web().telemetryPath(),
                 config.demo() ? "a simulated node" : "this node",
                 text(agent.address()));

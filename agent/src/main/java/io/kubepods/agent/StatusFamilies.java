@@ -1,5 +1,8 @@
 package io.kubepods.agent;
 
+import io.kubepods.agent.metrics.MetricSettings;
+import io.kubepods.agent.metrics.MetricGroup;
+
 import io.kubepods.agent.kubernetes.kube.ApiException.Reason;
 import io.kubepods.agent.kubernetes.pods.PodEvents;
 import io.kubepods.agent.kubernetes.pods.PodWatcher;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class StatusFamilies {
     private StatusFamilies() {}
 
-    static List<Family<Status>> of(Sources sources, TickLoop loop, WebSecurity security) {
+    static List<Family<Status>> of(Sources sources, TickLoop loop, WebSecurity security, MetricSettings metrics) {
         Families<Status> all = new Families<>();
         all.add("kubepods_agent_tick_lag_seconds", status -> loop.lagSeconds())
                 .help("Delay between the planned and the actual start of the last tick.");
@@ -28,7 +31,9 @@ final class StatusFamilies {
                 .help("Diagnoses of a pod that failed because of a bug in the agent.");
         all.add("kubepods_agent_ticks_skipped_total", status -> loop.skipped())
                 .help("Ticks skipped because earlier ones took too long.");
-        PodsFile pods = sources.pods;
+        all.add("kubepods_agent_alerts_disabled", status -> metrics.disabled().contains(MetricGroup.PROBLEMS) ? 1 : Double.NaN)
+ .help("1 if --metrics.disable has removed kubepods_alert. No series otherwise.");
+PodsFile pods = sources.pods;
         if (pods != null) {
             all.add("kubepods_agent_pods_file_errors_total", status -> pods.errors())
                     .help("Changes of the pods file that could not be read. The agent keeps the pods from before.");

@@ -157,7 +157,7 @@ public final class Plugin {
         }
         Stream.concat(Stream.of(parser), parser.getSubcommands().values().stream())
                 .forEach(each -> each.getCommandSpec()
-                        .version("kubectl-kubepods " + Version.NUMBER)
+                        .version("kubectl-kubepods " + Version.BUILD)
                         .usageMessage()
                         .abbreviateSynopsis(true)
                         .sortOptions(false)

@@ -71,8 +71,8 @@ public record Facts(
         public static final Network UNKNOWN = new Network(false, null, false, null, null);
     }
 
-    public record Files(List<Difference> differences, Set<Finding> findings) {
-        public static final Files UNKNOWN = new Files(List.of(), Set.of());
+    public record Files(List<Difference> differences, Set<Finding> findings, boolean isKubeletNewer) {
+        public static final Files UNKNOWN = new Files(List.of(), Set.of(), false);
     }
 
     /** @param isConfirmed false while the kubelet may still be writing the files */

@@ -159,12 +159,11 @@ final class AgentDashboard {
                     "Agents by version",
                     "Several versions for a long time mean that a rollout does not finish: see `kubectl rollout status`.",
                     Column.CLUSTER,
-                    label("Version", "version", 200),
-                    label("Java", "java_version", 200),
+                    label("Version", "version", 170), label("Commit", "revision", 110), label("Java", "java_version", 120),
                     value(
                             "Agents",
                             Unit.COUNT,
-                            "count by (cluster, version, java_version) (kubepods_agent_build_info{@})"))
+                            "count by (cluster, version, revision, java_version) (kubepods_agent_build_info{@})"))
             .size(12, 5);
 
     private static final Table KERNELS = Table.of(

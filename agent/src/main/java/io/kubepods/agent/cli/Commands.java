@@ -118,7 +118,7 @@ public final class Commands implements Callable<Integer> {
             PrintStream errors) {
         Environment environment = new Environment(variables, formerFlags);
         CommandLine command = new CommandLine(new Commands(launcher, environment, out, errors));
-        command.getCommandSpec().version("kubepods-exporter " + Version.NUMBER);
+        command.getCommandSpec().version("kubepods-exporter " + Version.BUILD);
         inherit(command.getCommandSpec());
         command.setOut(new PrintWriter(out, true, UTF_8));
         command.setDefaultValueProvider(environment);

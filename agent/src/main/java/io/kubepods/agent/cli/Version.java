@@ -2,10 +2,16 @@ package io.kubepods.agent.cli;
 
 import java.util.Objects;
 
-/** The version in the jar's manifest. */
+/** The version and the commit in the jar's manifest. */
 public final class Version {
     public static final String NUMBER =
             Objects.requireNonNullElse(Version.class.getPackage().getImplementationVersion(), "development");
 
-    private Version() {}
+    /** "" for a build without git. */
+public static final String COMMIT = Objects.requireNonNullElse(Version.class.getPackage().getSpecificationVersion(), "");
+
+/** As in 0.1.0+6b058f06. */
+public static final String BUILD = COMMIT.isEmpty() ? NUMBER : NUMBER + "+" + COMMIT;
+
+private Version() {}
 }

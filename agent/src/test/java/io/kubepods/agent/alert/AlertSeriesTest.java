@@ -1,5 +1,7 @@
 package io.kubepods.agent.alert;
 
+import io.kubepods.agent.support.Exposition;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -332,7 +334,7 @@ class AlertSeriesTest {
 
         assertEquals(
                 OpenAlerts.MAX_SERIES,
-                node.scrapes.stream().mapToInt(List::size).max().orElseThrow());
+                node.scrapes.stream().mapToInt(each -> Exposition.of(each, "kubepods_alert").size()).max().orElseThrow());
         assertTrue(node.agent.sampler().status().droppedAlerts() > 0);
         assertEquals(
                 List.of("api-0 9", "ledger-0 9"),

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Runs {@code deploy/StaticApiServer.java} with the pods of a node. */
+/** Runs {@code deploy/image/StaticApiServer.java} with the pods of a node. */
 final class ApiServerProcess implements AutoCloseable {
     private final BenchmarkNode node;
     private final Process server;
@@ -21,7 +21,7 @@ final class ApiServerProcess implements AutoCloseable {
         new PlainNode(directory).bootId("benchmark");
         server = new ProcessBuilder(
                         ImageJvm.JAVA,
-                        "../deploy/StaticApiServer.java",
+                        "../deploy/image/StaticApiServer.java",
                         directory + "/pods.json",
                         directory + "/kubeconfig")
                 .redirectErrorStream(true)

@@ -41,7 +41,7 @@ class AgentMetricsTest {
                 .add("kubepods_agent_test_errors_total", status -> count.get())
                 .help("help")
                 .toList();
-        try (AgentMetrics metrics = new AgentMetrics(sampler, "1", more, Profile.FULL)) {
+        try (AgentMetrics metrics = new AgentMetrics(sampler, "1", "", more, Profile.FULL)) {
             collectGarbage();
             count.set(3);
             assertEquals(List.of("kubepods_agent_test_errors_total 3.0"), series(metrics, "kubepods_agent_test"));
@@ -58,7 +58,7 @@ class AgentMetricsTest {
         ListAppender<ILoggingEvent> said = new ListAppender<>();
         said.start();
         logger.addAppender(said);
-        try (AgentMetrics metrics = new AgentMetrics(sampler, "1", List.of(), Profile.FULL)) {
+        try (AgentMetrics metrics = new AgentMetrics(sampler, "1", "", List.of(), Profile.FULL)) {
             List<String> names = names(metrics);
             assertEquals(names, names(metrics));
             assertEquals(names.stream().distinct().toList(), names);
@@ -82,7 +82,7 @@ class AgentMetricsTest {
                 "Guaranteed", "", false, null, PodResources.NONE, PodSpec.NONE, false, Workload.NONE, Map.of());
         PodSource pods = ApiPods.only(new Pod(uid, "shop", "cart-0", Map.of(), info));
         NodeSampler sampler = node.sampler(pods);
-        try (AgentMetrics metrics = new AgentMetrics(sampler, "1", List.of(), Profile.FULL)) {
+        try (AgentMetrics metrics = new AgentMetrics(sampler, "1", "", List.of(), Profile.FULL)) {
             sampler.tick();
             assertEquals(
                     List.of("kubepods_agent_pods_qos_mismatched 1.0"),

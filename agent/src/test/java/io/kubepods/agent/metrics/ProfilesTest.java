@@ -223,7 +223,7 @@ class ProfilesTest {
     @Test
     void selectsTheJvmsMetrics() throws IOException {
         Profile profile = Profile.of("lean", List.of("jvm_threads_started_threads_total"));
-        try (AgentMetrics metrics = new AgentMetrics(open(Fixtures.node("kubeadm")), "1", List.of(), profile)) {
+        try (AgentMetrics metrics = new AgentMetrics(open(Fixtures.node("kubeadm")), "1", "", List.of(), profile)) {
             List<String> names = ServedCounters.read(metrics, Format.TEXT).stream()
                     .map(Sample::name)
                     .toList();
@@ -237,7 +237,7 @@ class ProfilesTest {
     @CsvSource({"lean, 1", "alerts, 0"})
     void cappedContainersAreAbsentIfNoProcessesAreRead(String profile, int series) throws IOException {
         try (AgentMetrics metrics =
-                new AgentMetrics(open(Fixtures.node("kubeadm")), "1", List.of(), Profile.of(profile, List.of()))) {
+                new AgentMetrics(open(Fixtures.node("kubeadm")), "1", "", List.of(), Profile.of(profile, List.of()))) {
             assertEquals(
                     series,
                     Exposition.of(ServedCounters.read(metrics, Format.TEXT), "kubepods_agent_capped_containers")
@@ -323,7 +323,7 @@ class ProfilesTest {
 
     private static int count(NodeSampler sampler, String profile) throws IOException {
         try (AgentMetrics own =
-                new AgentMetrics(sampler, "1", List.of(), settings(profile).profile())) {
+                new AgentMetrics(sampler, "1", "", List.of(), settings(profile).profile())) {
             List<Sample> all = new ArrayList<>(metrics(sampler, settings(profile)));
             all.addAll(ServedCounters.read(own, Format.TEXT));
             System.out.println(profile + ": "

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** {@code deploy/check} builds the golden file with kubectl, and {@code PluginLiveTest} sends such a build to an API server. */
+/** {@code deploy/checks/chart} builds the golden file with kubectl, and {@code PluginLiveTest} sends such a build to an API server. */
 @Tag("any-jdk")
 class KustomizeTest extends AdviseFixture {
     private static final Path OVERLAY = Path.of("src/test/resources/kustomize");

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Audit {
     public enum Verdict {
         AS_ASKED,
-        /** The file differs from the spec, but this is not confirmed yet. */
+        /** The file differs from the spec, but this is not confirmed yet, or a newer kubelet may have meant it. */
         DIFFERS,
         /** The file differs from the spec, confirmed by a later read. */
         DRIFT,
@@ -46,7 +46,7 @@ public final class Audit {
 
     private boolean resizing;
     private @Nullable Object spec;
-    private @Nullable Object node;
+    private @Nullable NodeFacts node;
     private boolean groupKills;
 
     boolean hadQuota;
@@ -77,8 +77,8 @@ public final class Audit {
     }
 
     /** True if the expected values were computed from other arguments. Stores the arguments for the next call. */
-    public boolean isOutdated(Object from, Object onNode, boolean withGroupKill) {
-        boolean outdated = spec != from || node != onNode || groupKills != withGroupKill;
+    public boolean isOutdated(Object from, NodeFacts onNode, boolean withGroupKill) {
+        boolean outdated = spec != from || !onNode.equals(node) || groupKills != withGroupKill;
         spec = from;
         node = onNode;
         groupKills = withGroupKill;
@@ -138,13 +138,16 @@ public final class Audit {
             verdicts[at] = Verdict.DIFFERS;
             differsSince[at] = now;
             hasJustChanged[at] = before == Verdict.AS_ASKED;
-        } else if (now - differsSince[at] >= confirmedAfterNanos) {
+        } else if (now - differsSince[at] >= confirmedAfterNanos && !isKubeletNewer()) {
             verdicts[at] = Verdict.DRIFT;
             hasJustChanged[at] &= now - differsSince[at] < SPEC_DELAY_NANOS;
         }
     }
 
-    public Verdict verdict(EnforcedFile file) {
+    /** True if the kubelet may write values that this agent does not expect. */
+public boolean isKubeletNewer() { return node != null && node.isKubeletNewer(); }
+
+public Verdict verdict(EnforcedFile file) {
         return verdicts[file.ordinal()];
     }
 

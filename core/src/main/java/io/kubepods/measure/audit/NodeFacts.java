@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
 public record NodeFacts(
         @Nullable KubeletConfig config, int kubeletMinor, long memory, long swap, long pageSize, boolean hasQuotas) {
 
-    public NodeFacts withQuotas() {
+    /** The expected values follow the kubelet's source up to this version. */
+private static final int NEWEST_KNOWN_MINOR = 37;
+
+boolean isKubeletNewer() { return kubeletMinor > NEWEST_KNOWN_MINOR; }
+
+public NodeFacts withQuotas() {
         return new NodeFacts(config, kubeletMinor, memory, swap, pageSize, true);
     }
 

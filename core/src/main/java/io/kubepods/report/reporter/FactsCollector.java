@@ -191,6 +191,6 @@ final class FactsCollector {
                         audit.hasLastingDrift(file)));
             }
         }
-        return new Facts.Files(differences, audit.findings());
+        return new Facts.Files(differences, audit.findings(), audit.isKubeletNewer());
     }
 }

@@ -241,7 +241,16 @@ final class AlertTable {
                         .summary("{{ with $labels.node }}Node {{ . }}{{ else }}A node{{ end }} has no running agent.")
                         .description(
                                 "The agent's pod has no address, or was not created. Read the Events in the namespace {{ $labels.namespace }}."),
-                new Rule(
+                new Rule("KubepodsAgentWithoutAlerts", """
+                        count by (cluster, namespace, job) (
+                          (kubepods_agent_build_info unless on (cluster, job, instance) kubepods_agent_dropped_total{list="alert_series"})
+                          or kubepods_agent_alerts_disabled
+                        )""")
+ .comment("Each agent that knows kubepods_alert has this counter, in every profile.")
+ .after("10m")
+ .summary("{{ if eq $value 1.0 }}One node gets{{ else }}{{ $value }} nodes get{{ end }} no alerts, because the agent does not serve kubepods_alert.")
+ .description("Its image is older than these rules, or it runs with --metrics.disable=problems. Upgrade it to an image with a new tag, or remove that flag."),
+new Rule(
                                 "KubepodsLabelsOverridden",
                                 "group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=\"\"} or kubepods_alert{exported_namespace!=\"\"})")
                         .summary(

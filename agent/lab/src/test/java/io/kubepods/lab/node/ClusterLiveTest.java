@@ -1,18 +1,14 @@
 package io.kubepods.lab.node;
 
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -23,7 +19,7 @@ import tools.jackson.databind.ObjectMapper;
  * takes a ready archive of the image.
  */
 class ClusterLiveTest {
-    private static final Pattern INSTALL_COMMAND = Pattern.compile("(?m)^(helm|kubectl) (.*\\\\\n)*.*\n");
+    
 
     private static NodeLab lab;
     private static List<String> paths;
@@ -32,14 +28,7 @@ class ClusterLiveTest {
     static void run() throws IOException, InterruptedException {
         lab = new NodeLab("cluster");
         paths = lab.sharePaths();
-        String readme = Files.readString(Repository.path("README.md"));
-        Files.writeString(
-                lab.share.resolve("readme.sh"),
-                INSTALL_COMMAND
-                        .matcher(readme)
-                        .results()
-                        .map(MatchResult::group)
-                        .collect(joining()));
+        lab.shareInstallCommands(Repository.path("README.md"), "readme.sh");
         lab.runCluster();
     }
 
@@ -69,12 +58,12 @@ class ClusterLiveTest {
     }
 
     @Test
-    void thePortableRulesReportBothKillsWithTheirLimit() throws IOException {
+    void theRulesByWorkloadReportBothKillsWithTheirLimit() throws IOException {
         assertEquals(
                 List.of("first 32Mi", "meanwhile 32Mi"),
                 json("upgraded/alerts").findValues("metric").stream()
                         .filter(labels -> labels.path("alert").asString("").equals("oom"))
-                        .map(labels -> labels.path("pod").asString() + " "
+                        .map(labels -> labels.path("workload").asString() + " "
                                 + labels.path("limit").asString(""))
                         .filter(alert -> !alert.startsWith(
                                 "old ")) // it alerts if it was killed in the minute before the installation

@@ -1,5 +1,8 @@
 package io.kubepods.lab.node;
 
+import java.util.regex.Pattern;
+import java.util.regex.MatchResult;
+
 import io.kubepods.Repository;
 import io.kubepods.agent.Agent;
 import io.kubepods.agent.support.Fixtures;
@@ -71,7 +74,12 @@ final class NodeLab {
         }
     }
 
-    String text(String file) throws IOException {
+    /** Writes the commands of helm and kubectl in a README to a script in {@link #share}. */
+void shareInstallCommands(Path readme, String script) throws IOException {
+ Files.write(share.resolve(script), Pattern.compile("(?m)^(helm|kubectl) (.*\\\\\n)*.*").matcher(Files.readString(readme)).results().map(MatchResult::group).toList());
+}
+
+String text(String file) throws IOException {
         return Files.readString(out.resolve(file));
     }
 }

@@ -70,7 +70,7 @@ final class RecordedDemo {
         List<Sample> samples = List.of();
         try (DemoNode demo = DemoNode.create(directory, Instant.ofEpochSecond(BEGIN));
                 Sources node = new Sources(Fixtures.config(directory), () -> (now.get() - BEGIN) * 1_000_000_000L);
-                AgentMetrics own = new AgentMetrics(node.sampler(), Version.NUMBER, List.of(), settings.profile())) {
+                AgentMetrics own = new AgentMetrics(node.sampler(), Version.NUMBER, Version.COMMIT, List.of(), settings.profile())) {
             node.sampler().settings().useWallClock(() -> now.get() * 1_000);
             MetricSource ofNode = new NodeMetrics(node.sampler(), settings);
             MetricSource all = scrape -> {

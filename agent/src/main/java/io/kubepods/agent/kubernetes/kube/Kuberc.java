@@ -14,21 +14,28 @@ import tools.jackson.databind.JsonNode;
 
 /** The policy in kubectl's preferences that says which login programs may run (kubectl/pkg/kuberc, 1.36). */
 public final class Kuberc {
-    static final Kuberc NONE = new Kuberc(Path.of(""), "", List.of());
+    static final Kuberc NONE = new Kuberc(Path.of(""), List.of());
 
     private static final String POLICY = "credentialPluginPolicy";
     private static final String ALLOWLIST = "credentialPluginAllowlist";
     private static final String GROUP = "kubectl.config.k8s.io/";
-    private static final Pattern SEPARATOR = Pattern.compile("(?m)^---.*");
+    private static final List<String> KNOWN_VERSIONS = List.of(GROUP + "v1beta1", GROUP + "v1alpha1");
+private static final Pattern SEPARATOR = Pattern.compile("(?m)^---.*");
 
     private final Path file;
-    private final String policy;
-    private final List<String> allowed;
+    
+/** A program runs only if each of them allows it. */
+private final List<Policy> policies;
 
-    private Kuberc(Path file, String policy, List<String> allowed) {
-        this.file = file;
-        this.policy = policy;
-        this.allowed = allowed;
+private record Policy(String name, List<String> allowed) {
+ static Policy of(JsonNode preferences) {
+  return new Policy(text(preferences, POLICY), preferences.path(ALLOWLIST).valueStream()
+   .map(entry -> text(entry, text(entry, "command").isEmpty() ? "name" : "command")) // name until 1.35
+   .toList());
+ }
+}
+
+private Kuberc(Path file, List<Policy> policies) { this.file = file; this.policies = policies;
     }
 
     /**
@@ -50,19 +57,38 @@ public final class Kuberc {
         if (named.isEmpty() && !Files.exists(file)) {
             return NONE;
         }
-        JsonNode preferences;
-        try {
-            preferences = firstPreferences(TextFile.read(file));
-        } catch (IOException e) {
-            if (!named.isEmpty()) {
-                throw invalid(file, ErrorMessages.of(e));
-            }
-            warnings.accept("Ignoring the kuberc file " + file + ": " + ErrorMessages.of(e) + ".");
-            return NONE;
-        }
-        // The older version has no policy.
-        return text(preferences, "apiVersion").equals(GROUP + "v1beta1") ? of(file, preferences) : NONE;
-    }
+        List<Policy> policies = new ArrayList<>();
+JsonNode preferences;
+try {
+ String text = TextFile.read(file);
+ policies.addAll(newerPolicies(text));
+ preferences = firstPreferences(text);
+} catch (IOException e) {
+ if (policies.isEmpty()) {
+ if (!named.isEmpty()) { throw invalid(file, ErrorMessages.of(e)); }
+ warnings.accept("Ignoring the kuberc file " + file + ": " + ErrorMessages.of(e) + ".");
+ }
+ return new Kuberc(file, policies);
+}
+// The older version has no policy.
+if (text(preferences, "apiVersion").equals(GROUP + "v1beta1")) { policies.add(validPolicy(file, preferences)); }
+return new Kuberc(file, policies);
+}
+
+/** The user's kubectl may be newer than this plugin, and obey these. */
+private static List<Policy> newerPolicies(String text) {
+ List<Policy> policies = new ArrayList<>();
+ for (String document : SEPARATOR.split(text, -1)) {
+  try {
+   JsonNode yaml = Yaml.read(document);
+   String version = text(yaml, "apiVersion");
+   if (version.startsWith(GROUP) && !KNOWN_VERSIONS.contains(version) && yaml.hasNonNull(POLICY)) { policies.add(Policy.of(yaml)); }
+  } catch (IOException e) {
+   // No version of kubectl reads such a document.
+  }
+ }
+ return policies;
+}
 
     /** A file may have documents for several versions of kubectl. Each version skips those that it cannot read. */
     private static JsonNode firstPreferences(String text) throws IOException {
@@ -71,7 +97,7 @@ public final class Kuberc {
         for (String document : SEPARATOR.split(text, -1)) {
             try {
                 JsonNode yaml = Yaml.read(document);
-                boolean isKnown = List.of(GROUP + "v1beta1", GROUP + "v1alpha1").contains(text(yaml, "apiVersion"));
+                boolean isKnown = KNOWN_VERSIONS.contains(text(yaml, "apiVersion"));
                 if (text.isBlank() || (isKnown && text(yaml, "kind").equals("Preference"))) {
                     return yaml;
                 }
@@ -82,28 +108,26 @@ public final class Kuberc {
         throw problem;
     }
 
-    private static Kuberc of(Path file, JsonNode preferences) throws IOException {
+    private static Policy validPolicy(Path file, JsonNode preferences) throws IOException {
         String policy = text(preferences, POLICY);
         if (preferences.path(POLICY).isContainer()
                 || !List.of("", "AllowAll", "DenyAll", "Allowlist").contains(policy)) {
             throw invalid(file, POLICY + " must be AllowAll, DenyAll or Allowlist, but is " + preferences.path(POLICY));
         }
-        List<String> allowed = new ArrayList<>();
-        for (JsonNode entry : preferences.path(ALLOWLIST)) {
-            String command =
-                    text(entry, "command").isEmpty() ? text(entry, "name") : text(entry, "command"); // name until 1.35
+        List<String> allowed = Policy.of(preferences).allowed;
+for (String command : allowed) {
             if (command.isEmpty() || !Path.of(command).normalize().toString().equals(command)) {
                 throw invalid(
                         file, "each entry of " + ALLOWLIST + " needs a command, as a name or a path without . and ..");
             }
-            allowed.add(command);
+            
         }
         if (policy.equals("Allowlist") ? allowed.isEmpty() : preferences.hasNonNull(ALLOWLIST)) {
             throw invalid(
                     file,
                     "the policy Allowlist needs entries in " + ALLOWLIST + ", and no other policy may have this list");
         }
-        return new Kuberc(file, policy, allowed);
+        return new Policy(policy, allowed);
     }
 
     private static IOException invalid(Path file, String problem) {
@@ -113,14 +137,10 @@ public final class Kuberc {
     /** Fails if the program must not run. */
     void check(Path program, UnaryOperator<String> environment) throws IOException {
         String refusal = "The login program " + program + " is not allowed: the kuberc file " + file;
-        if (policy.equals("DenyAll")) {
-            throw new IOException(refusal + " has " + POLICY + ": DenyAll.");
-        }
-        boolean isListed = allowed.stream()
-                .flatMap(command -> Programs.find(command, environment).stream())
-                .anyMatch(program::equals);
-        if (policy.equals("Allowlist") && !isListed) {
-            throw new IOException(refusal + " does not list it in " + ALLOWLIST + ".");
-        }
+        for (Policy policy : policies) {
+ if (!List.of("", "AllowAll", "Allowlist").contains(policy.name)) { throw new IOException(refusal + " has " + POLICY + ": " + policy.name + "."); }
+ boolean isListed = policy.allowed.stream().flatMap(command -> Programs.find(command, environment).stream()).anyMatch(program::equals);
+ if (policy.name.equals("Allowlist") && !isListed) { throw new IOException(refusal + " does not list it in " + ALLOWLIST + "."); }
+}
     }
 }

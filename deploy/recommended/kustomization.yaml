@@ -1,0 +1,14 @@
+# The objects of the chart with its recommended values. Enter your image and your stack, and run: kubectl apply -k deploy/recommended
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+namespace: kubepods-exporter
+resources:
+  - recommended.yaml
+  - ../../dashboards
+images:
+  - name: kubepods-exporter
+    newName: registry.example.com/kubepods-exporter
+    newTag: "COMMIT"
+labels:
+  - pairs:
+      release: kube-prometheus-stack # the name of the stack's release
