@@ -209,6 +209,21 @@ groups:
         The agent's pod has no address, or was not created. Read the Events in the namespace {{ $labels.namespace }}.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentmissing
 
+  # Each agent that knows kubepods_alert has this counter, in every profile.
+  - alert: KubepodsAgentWithoutAlerts
+    expr: |
+      count by (cluster, namespace, job) (
+        (kubepods_agent_build_info unless on (cluster, job, instance) kubepods_agent_dropped_total{list="alert_series"})
+        or kubepods_agent_alerts_disabled
+      )
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ if eq $value 1.0 }}One node gets{{ else }}{{ $value }} nodes get{{ end }} no alerts, because the agent does not serve kubepods_alert.'
+      description: >-
+        Its image is older than these rules, or it runs with --metrics.disable=problems. Upgrade it to an image with a new tag, or remove that flag.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentwithoutalerts
+
   - alert: KubepodsLabelsOverridden
     expr: group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=""} or kubepods_alert{exported_namespace!=""})
     labels: {severity: warning}

@@ -10,7 +10,7 @@ groups:
         pod, instance, node, setting, recommended, leak, muted_by, alert,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        ceil(last_over_time(kubepods_alert_recommended_limit_bytes{alert=~"oom|oom_loop", exported_namespace=""}[30m]) / 2^20)
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert=~"oom|oom_loop", exported_namespace=""}[30m]) / 2^20)
         or 0 * last_over_time(kubepods_alert{alert=~"oom|oom_loop", exported_namespace=""}[30m])
       )
     labels: {severity: warning, alert: oom}
@@ -29,7 +29,7 @@ groups:
         pod, instance, node, setting, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        ceil(last_over_time(kubepods_alert_recommended_limit_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m]) / 2^20)
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m]) / 2^20)
         or 0 * last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
       )
     labels: {severity: critical}
@@ -130,7 +130,7 @@ groups:
         pod, instance, node, setting, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        ceil(last_over_time(kubepods_alert_recommended_limit_bytes{alert="reclaiming", muted_by="", exported_namespace=""}[30m]) / 2^20)
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="reclaiming", muted_by="", exported_namespace=""}[30m]) / 2^20)
         or 0 * last_over_time(kubepods_alert{alert="reclaiming", muted_by="", exported_namespace=""}[30m])
       )
     labels: {severity: warning}
@@ -164,7 +164,7 @@ groups:
         pod, instance, node, setting, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        ceil(last_over_time(kubepods_alert_recommended_limit_bytes{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m]) / 2^20)
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m]) / 2^20)
         or 0 * last_over_time(kubepods_alert{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m])
       )
     labels: {severity: warning}
@@ -262,6 +262,21 @@ groups:
         The agent's pod has no address, or was not created. Read the Events in the namespace {{ $labels.namespace }}.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentmissing
 
+  # Each agent that knows kubepods_alert has this counter, in every profile.
+  - alert: KubepodsAgentWithoutAlerts
+    expr: |
+      count by (cluster, namespace, job) (
+        (kubepods_agent_build_info unless on (cluster, job, instance) kubepods_agent_dropped_total{list="alert_series"})
+        or kubepods_agent_alerts_disabled
+      )
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ if eq $value 1.0 }}One node gets{{ else }}{{ $value }} nodes get{{ end }} no alerts, because the agent does not serve kubepods_alert.'
+      description: >-
+        Its image is older than these rules, or it runs with --metrics.disable=problems. Upgrade it to an image with a new tag, or remove that flag.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentwithoutalerts
+
   - alert: KubepodsLabelsOverridden
     expr: group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=""} or kubepods_alert{exported_namespace!=""})
     labels: {severity: warning}
@@ -280,16 +295,17 @@ groups:
         pod, instance, node, setting, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
+        1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
+        or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
       )
-      or max without (setting, recommended) (last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload=""}[30m]))
+      or last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload=""}[30m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the CPUs of {{ or $labels.node $labels.instance "its nodes" }}.'
       description: >-
-        {{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}
+        {{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }}
         {{- if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind }} {{ $labels.culprit }} uses far more CPU than it requests.
-        If its work can wait, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}a lower CPU limit{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
+        If its work can wait, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "limits.cpu: %.0fm" $value }}{{ else }}a lower CPU limit{{ end }}{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
         and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods.
         {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time. Limit it, for example with CPUQuota of systemd.
         {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they use, or none. Set their requests.cpu higher.
@@ -304,16 +320,17 @@ groups:
         pod, instance, node, setting, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload!=""}[30m])
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", exported_namespace="", workload!=""}[30m]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload!=""}[30m])
       )
-      or max without (setting, recommended) (last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload=""}[30m]))
+      or last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload=""}[30m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the memory of {{ or $labels.node $labels.instance "its nodes" }}.'
       description: >-
-        {{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}
+        {{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }}
         {{- if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit }} holds far more memory than it requests. Look for a leak.
-        If it needs that much, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}a higher request{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
+        If it needs that much, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "requests.memory: %.0fMi" $value }}{{ else }}a higher request{{ end }}{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
         so that it gets a node with enough room.
         {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
         {{- else }} The node is too full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}

@@ -5,8 +5,8 @@ tests:
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", limit="1Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report", pod="a"}', values: '1 stale'}
-  - {series: 'kubepods_alert_recommended_limit_bytes{alert="oom", problem="oom_killed", cause="container_limit", limit="1Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report", pod="b", recommended="1230Mi"}', values: '1289748480 stale'}
-  - {series: 'kubepods_alert_recommended_limit_bytes{alert="oom", problem="oom_killed", cause="container_limit", limit="1Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report", pod="c", recommended="1300Mi", leak="true"}', values: '1363148800 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", limit="1Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report", pod="b", recommended="1230Mi"}', values: '1289748480 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", limit="1Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report", pod="c", recommended="1300Mi", leak="true"}', values: '1363148800 stale'}
   alert_rule_test:
   - alertname: KubepodsOom
     eval_time: 29m
@@ -47,7 +47,7 @@ tests:
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="node_cpu_contention", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Rollout", workload="encoder", instance="a"}', values: '40 stale'}
-  - {series: 'kubepods_alert{alert="node_cpu_contention", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Rollout", workload="encoder", instance="b"}', values: '3 stale'}
+  - {series: 'kubepods_alert_recommended_cores{alert="node_cpu_contention", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Rollout", workload="encoder", instance="b"}', values: '2.2 stale'}
   alert_rule_test:
   - alertname: KubepodsNodeCpuContention
     eval_time: 29m
@@ -55,7 +55,7 @@ tests:
     - exp_labels: {alert: "node_cpu_contention", cause: "workload", culprit: "media/encoder", namespace: "media", workload_kind: "Rollout", workload: "encoder", severity: warning}
       exp_annotations:
         summary: "media/encoder makes pods wait for the CPUs of its nodes."
-        description: "40 pods wait. At those moments, the Rollout media/encoder uses far more CPU than it requests. If its work can wait, set a lower CPU limit, and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods. Run: kubectl kubepods explain Rollout/encoder -n media"
+        description: "Other pods wait. At those moments, the Rollout media/encoder uses far more CPU than it requests. If its work can wait, set limits.cpu: 2200m, and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods. Run: kubectl kubepods explain Rollout/encoder -n media"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
   - {alertname: KubepodsNodeCpuContention, eval_time: 31m}
 - interval: 1m

@@ -18,7 +18,7 @@ kill_once() { run_pod "$1" Always 'memory: 32Mi' "mkdir /tmp/once && sleep 5 && 
 
 # Both archives have the same tag. The lab has no registry, so its own BusyBox stands in for that of the samples.
 images=$(ctr -n k8s.io images list -q)
-new=$(grep kubepods-exporter: <<<"$images")
+new=$(grep library/kubepods-exporter: <<<"$images")
 ctr -n k8s.io images tag "$new" "${new%:*}:$COMMIT"
 ctr -n k8s.io images tag "$(grep lab/box:1 <<<"$images")" "${new%/*}/$(grep -m 1 -o 'busybox:.*' deploy/samples.yaml)"
 ctr -n k8s.io images import "$share/old.tar"

@@ -20,6 +20,10 @@
     @for(var pair : Chart.of(page.pod()))
       <h2>Container ${pair.container()} <time>${pair.isCurrent() ? "until now" : page.ago(pair.end())}, UTC</time></h2>
       <div class="charts">
+        !{var delays = pair.isCurrent() ? DelayChart.of(page.pod(), pair.container()) : null;}
+        @if(delays != null)
+          @template.DelayChart(delays)
+        @endif
         @for(var chart : pair.charts())
           @template.Chart(chart)
         @endfor

@@ -11,6 +11,9 @@
   @if(table.isOfNode())
     <th scope="row"><a href="${Html.link(row)}">${row.podPath()}</a> <b>${row.container()}</b></th>
     <td class="problems">
+      @if(!table.caption(row).isEmpty())
+        <strong>${table.caption(row)}</strong>
+      @endif
       @if(!row.running())
         <div class="note">not running</div>
       @endif
@@ -21,8 +24,7 @@
   @else
     <th scope="row"><b>${row.container()}</b>${row.running() ? "" : " (not running)"}</th>
   @endif
-  @template.Cell("Delay by limit", HumanUnits.delay(row.cpu().throttleDelaySeconds()))
-  @template.Cell("Delay by others", HumanUnits.delay(row.cpu().contentionDelaySeconds()))
+  @template.Cell("Delay", ContainerTable.delay(row.cpu()))
   @template.Cell("Throttled, last min", HumanUnits.percent(row.throttled()))
   @template.Cell("Worst second", HumanUnits.percent(row.throttledWorst()))
   <td>

@@ -7,8 +7,7 @@
     @if(table.isOfNode())
       @template.Column("Problems", ContainerOrder.TROUBLE, query)
     @endif
-    <th scope="col">Delay by limit</th>
-    <th scope="col">Delay by others</th>
+    @template.Column("Delay, last min", ContainerOrder.DELAY, query)
     @template.Column("Throttled, last min", ContainerOrder.THROTTLED, query)
     @template.Column("Worst second", ContainerOrder.WORST, query)
     <th scope="col">Throttled, last 10 min</th>

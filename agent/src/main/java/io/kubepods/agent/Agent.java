@@ -2,6 +2,7 @@ package io.kubepods.agent;
 
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.Version;
+import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.metrics.AgentMetrics;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.MetricSettings;
@@ -12,11 +13,13 @@ import io.kubepods.agent.server.access.WebSecurity;
 import io.kubepods.agent.server.http.HttpServer;
 import io.kubepods.agent.server.http.Route;
 import io.kubepods.agent.state.FileThread;
+import io.kubepods.agent.view.Example;
 import io.kubepods.agent.view.Routes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -48,7 +51,10 @@ public final class Agent implements AutoCloseable {
                     new FileThread("web config file"));
             sources.sampler.settings().alertOnImpairments(Impairments.of(sources, loop, security));
             agentMetrics = new AgentMetrics(
-                    sources.sampler, Version.NUMBER, Version.COMMIT, StatusFamilies.of(sources, loop, security, config.metrics()),
+                    sources.sampler,
+                    Version.NUMBER,
+                    Version.COMMIT,
+                    StatusFamilies.of(sources, loop, security, config.metrics()),
                     config.metrics().profile());
             sources.awaitSpecsForDowntime();
             server = HttpServer.start(config.web().listenAddress(), routes(config), security);
@@ -65,8 +71,9 @@ public final class Agent implements AutoCloseable {
                 new NodeMetrics(sources.sampler, settings, !config.web().privateReports());
         Probes probes = new Probes(loop, sources);
 
-        Map<String, Route> routes =
-                new HashMap<>(new Routes(sources.sampler, config.nodeName(), Version.NUMBER, metricsPath).byPath());
+        List<Example> examples = config.demo() ? DemoNode.TOUR : List.of();
+        Map<String, Route> routes = new HashMap<>(
+                new Routes(sources.sampler, config.nodeName(), Version.NUMBER, metricsPath, examples).byPath());
         if (config.web().privateReports()) {
             routes.replaceAll((path, report) -> Route.loopbackOnly(report));
         }

@@ -5,6 +5,7 @@ import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.cli.Launcher;
 import io.kubepods.agent.cli.LocalNode;
 import io.kubepods.agent.cli.Version;
+import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.logging.Logging;
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -32,6 +33,9 @@ public final class Main implements Launcher {
 
     @Override
     public void serve(Config config) throws IOException, InterruptedException {
+        if (config.demo()) {
+            log.info("Simulating the last ten minutes of a node. This takes some seconds.");
+        }
         Agent agent = Agent.start(config, new HeapTrimmer()::collectIfGrown);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(agent), "stop"));
         log.info(
@@ -42,8 +46,8 @@ public final class Main implements Launcher {
                 text(agent.address()));
         if (config.demo() && config.web().configFile() == null) {
             String url = "http://" + text(agent.address());
-            log.info("To see why a pod was OOM-killed, open {}/pod?name=shop/checkout in a browser.", url);
-            log.info("All containers of the node are at {}", url);
+            log.info("Open {} in a browser. It begins with these four pods.", url);
+            DemoNode.TOUR.forEach(each -> log.info("{}: {}/pod?name=web/{}", each.caption(), url, each.container()));
         }
         Thread.currentThread().join(); // until stop() ends the process
     }

@@ -20,7 +20,7 @@ final class Simulation {
     private static final Duration PERIOD = Duration.ofMillis(100);
 
     /** A very slow machine would never catch up. */
-    private static final int MAX_STEPS = 100;
+    private static final int MAX_STEPS = 200;
 
     final DemoNode node;
 
@@ -48,19 +48,21 @@ final class Simulation {
         sampler.settings()
                 .useWallClock(() -> startedAt.plusNanos(simulatedNanos.get()).toEpochMilli());
         sampler.tick();
-        var unused = new Reports(sampler)
-                .node(); // like a first scrape, it finds the processes whose open files the ticks then
-        // count
-
         for (int steps = 0; steps < MAX_STEPS && behind().toSeconds() > 0; steps++) {
-            Duration step = Duration.ofSeconds(behind().toSeconds() > 20 ? 10 : Math.max(1, behind().toSeconds() / 4));
-
-            step(sampler, step);
+            long second = Duration.ofNanos(simulatedNanos.get()).toSecondsPart();
+            if (second == 0) {
+                var unused = new Reports(sampler).node(); // like a scrape, it finds processes and updates the alerts
+            }
+            step(sampler, Duration.ofSeconds(stepSeconds(second)));
             pods.refresh();
             sampler.tick();
         }
-
         sampler.terminations(Terminations::drainNews); // the log is for what happens from now on
+    }
+
+    /** Delays can only be measured in single seconds, so the last minute gets those, and the first peak of load in each other minute. */
+    private long stepSeconds(long secondOfMinute) {
+        return secondOfMinute < 3 || behind().toSeconds() <= 70 ? 1 : 10 - secondOfMinute % 10;
     }
 
     private Duration behind() {

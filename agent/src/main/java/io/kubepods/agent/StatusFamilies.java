@@ -1,12 +1,11 @@
 package io.kubepods.agent;
 
-import io.kubepods.agent.metrics.MetricSettings;
-import io.kubepods.agent.metrics.MetricGroup;
-
 import io.kubepods.agent.kubernetes.kube.ApiException.Reason;
 import io.kubepods.agent.kubernetes.pods.PodEvents;
 import io.kubepods.agent.kubernetes.pods.PodWatcher;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
+import io.kubepods.agent.metrics.MetricGroup;
+import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.exposition.Families;
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.server.access.WebSecurity;
@@ -31,9 +30,11 @@ final class StatusFamilies {
                 .help("Diagnoses of a pod that failed because of a bug in the agent.");
         all.add("kubepods_agent_ticks_skipped_total", status -> loop.skipped())
                 .help("Ticks skipped because earlier ones took too long.");
-        all.add("kubepods_agent_alerts_disabled", status -> metrics.disabled().contains(MetricGroup.PROBLEMS) ? 1 : Double.NaN)
- .help("1 if --metrics.disable has removed kubepods_alert. No series otherwise.");
-PodsFile pods = sources.pods;
+        all.add(
+                        "kubepods_agent_alerts_disabled",
+                        status -> metrics.disabled().contains(MetricGroup.PROBLEMS) ? 1 : Double.NaN)
+                .help("1 if --metrics.disable has removed kubepods_alert. No series otherwise.");
+        PodsFile pods = sources.pods;
         if (pods != null) {
             all.add("kubepods_agent_pods_file_errors_total", status -> pods.errors())
                     .help("Changes of the pods file that could not be read. The agent keeps the pods from before.");

@@ -163,7 +163,7 @@ final class PluginCommands {
                             paramLabel = "ORDER",
                             defaultValue = "trouble",
                             description =
-                                    "trouble, cpu, throttled, memory (share of the limit), usage, ooms, eviction (the kubelet's order) or name.")
+                                    "trouble, cpu, delay, throttled, memory (share of the limit), usage, ooms, eviction (the kubelet's order) or name.")
                     ContainerOrder order)
             throws IOException, InterruptedException {
 

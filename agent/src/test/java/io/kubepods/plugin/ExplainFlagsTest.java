@@ -113,19 +113,36 @@ class ExplainFlagsTest {
                         .asString());
     }
 
-    @Test
-    void sinceFindsPodsOfWhichKubernetesKnowsNothing() throws IOException {
-        String end =
-                "{time: '%s', namespace: shop, pod: web-7c9d8b6f5d-4xk2p, cause: evicted, sentence: It was evicted.}"
-                        .formatted(endedAt.minus(Duration.ofHours(9)));
+    private void addEvictionOf(String pod) throws IOException {
+        String end = "{time: '%s', namespace: shop, pod: %s, cause: evicted, sentence: It was evicted.}"
+                .formatted(endedAt.minus(Duration.ofHours(9)), pod);
         cluster.addAgent(
                 "oak",
                 Map.of(
                         "/api/v1/terminations",
                         "terminations: [" + end + "]",
                         "/api/v1/explain",
-                        "{namespace: shop, pod: web-7c9d8b6f5d-4xk2p, uid: u, resize: none, qos: {}, terminations: ["
-                                + end + "]}"));
+                        "{namespace: shop, pod: " + pod + ", uid: u, resize: none, qos: {}, terminations: [" + end
+                                + "]}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CronJob/report, report-29979456-4xk2p",
+        "CronJob/report, report-29979456-0-4xk2p",
+        "CronJob/a-nightly-report-with-the-longest-name-that-is-valid, a-nightly-report-with-the-longest-name-that-is-valid-299794xk2p",
+        "Rollout/cart, cart-7c9d8b6f5d-4xk2p",
+        "CronWorkflow/etl, etl-1700000000-load-123456789",
+        "Pod/debug, debug"
+    })
+    void theCommandOfAnAlertFindsADeletedPod(String workload, String pod) throws IOException {
+        addEvictionOf(pod);
+        cluster.run("explain " + workload + " -n shop --since 1d").exits(0).has("It was evicted");
+    }
+
+    @Test
+    void sinceFindsPodsOfWhichKubernetesKnowsNothing() throws IOException {
+        addEvictionOf("web-7c9d8b6f5d-4xk2p");
         cluster.run("explain deploy/web --since 12h").exits(0).has("It was evicted");
         cluster.run("explain deploy/web --since 2h").exits(0).has("No problem found");
     }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.EndProblems;
-import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.model.FairShare;
 import io.kubepods.model.kubelet.PodSource;
 import java.time.Duration;
@@ -40,10 +39,8 @@ public final class OpenAlerts {
                     each -> each.key().namespace())
             .thenBy(each -> each.key().alert());
 
-    /** The node's alert pauses while another workload becomes its culprit. Its rule keeps firing meanwhile. */
-    private static final Duration CHANGE_OF_CULPRIT = Duration.ofMinutes(15);
-
     private final PodSource pods;
+    private final VictimMuting victims = new VictimMuting();
 
     /** The oldest first, so that a full list keeps the series that it already has. */
     private final Set<AlertMachine> machines = new LinkedHashSet<>();
@@ -51,7 +48,7 @@ public final class OpenAlerts {
     private List<OpenAlert> series = List.of();
     private Set<AlertMachine> leftOut = Set.of();
     private @Nullable Instant since;
-    private Instant victimsMutedUntil = Instant.MIN;
+
     private long dropped;
     private boolean isUnsaved;
 
@@ -69,7 +66,7 @@ public final class OpenAlerts {
         Instant from = Recurrence.min(requireNonNullElse(since, now.minus(EndProblems.JUST_NOW)), now);
         since = from;
         updateTerminations(only(Harm.Ended.class, harms), recorded, from, now);
-        updateLasting(muteVictims(only(Harm.Lasting.class, harms), now), now);
+        updateLasting(victims.mute(only(Harm.Lasting.class, harms), machines, now), now);
         openDue();
         List<OpenAlert> next = bounded();
         if (!next.equals(series)) {
@@ -88,20 +85,6 @@ public final class OpenAlerts {
 
     private static <T> List<T> only(Class<T> type, Collection<?> all) {
         return all.stream().filter(type::isInstance).map(type::cast).toList();
-    }
-
-    private List<Harm.Lasting> muteVictims(List<Harm.Lasting> harms, Instant now) {
-        if (machines.stream().anyMatch(each -> each.isOpen() && each.key().alert() == Alert.NODE_CPU_CONTENTION)) {
-            victimsMutedUntil = now.plus(CHANGE_OF_CULPRIT);
-        }
-        return harms.stream()
-                .map(harm -> now.isBefore(victimsMutedUntil) && waitsForNeighbours(harm) ? harm.mutedByNode() : harm)
-                .toList();
-    }
-
-    private static boolean waitsForNeighbours(Harm harm) {
-        return harm.trigger().alert() == Alert.CPU_CONTENTION
-                && harm.labels().problem().equals(CpuContention.ID);
     }
 
     private void updateLasting(List<Harm.Lasting> harms, Instant now) {

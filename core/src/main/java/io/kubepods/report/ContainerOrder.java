@@ -10,6 +10,7 @@ public enum ContainerOrder {
     TROUBLE,
     NAME,
     CPU,
+    DELAY,
     THROTTLED,
     WORST,
     MEMORY,
@@ -35,6 +36,7 @@ public enum ContainerOrder {
             case TROUBLE -> highest(ContainerReport::trouble).thenComparing(highest(ContainerReport::ooms));
             case NAME -> lowest(ContainerReport::podPath);
             case CPU -> highest(row -> row.cpu().cores());
+            case DELAY -> highest(row -> row.cpu().longestDelay());
             case THROTTLED -> highest(ContainerReport::throttled);
             case WORST -> highest(ContainerReport::throttledWorst);
             case MEMORY -> highest(ContainerReport::memoryRatio);

@@ -50,6 +50,7 @@ public record ContainerReport(
      * @param contentionRatio the share of the last minute in which it waited for CPUs that others used
      * @param throttleDelaySeconds the longest delay by a CPU limit in that minute
      * @param contentionDelaySeconds the longest delay by other work on the node in that minute
+     * @param atLimit true if a limit keeps it from catching up with its work, so that its delay is unknown; otherwise null
      */
     public record Cpu(
             @Nullable Double cores,
@@ -59,8 +60,26 @@ public record ContainerReport(
             List<@Nullable Double> throttledSpans,
             @Nullable Double contentionRatio,
             @Nullable Double throttleDelaySeconds,
-            @Nullable Double contentionDelaySeconds) {
-        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of(), null, null, null);
+            @Nullable Double contentionDelaySeconds,
+            @Nullable Boolean atLimit) {
+        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of(), null, null, null, null);
+
+        public boolean staysAtLimit() {
+            return Boolean.TRUE.equals(atLimit);
+        }
+
+        /** True if it waits for other work so steadily that its delay is unknown. */
+        public boolean keepsWaiting() {
+            return contentionDelaySeconds == null && contentionRatio != null && LimitUse.isCrowdedOut(contentionRatio);
+        }
+
+        /** The longer of both delays, in seconds. It is infinite if the container does not catch up. */
+        public @Nullable Double longestDelay() {
+            if (staysAtLimit() || keepsWaiting()) {
+                return Double.POSITIVE_INFINITY;
+            }
+            return larger(throttleDelaySeconds, contentionDelaySeconds);
+        }
     }
 
     /** @param cacheBytes page cache without shmem */

@@ -79,14 +79,19 @@ public record PodReport(
             Code<Audit.Verdict> verdict,
             @Nullable Boolean bypassed) {}
 
-    /** @param oomRanks the number of containers that have a rank */
+    /**
+     * @param oomRanks the number of containers that have a rank
+     * @param throttleDelays in seconds, as in {@link Delay#minutes}, like {@code contentionDelays}
+     */
     public record Container(
             String container,
             List<FileCheck> files,
             @Nullable String oomScoreAdj,
             @Nullable Integer oomRank,
             @Nullable Long oomRanks,
-            List<Found> findings) {}
+            List<Found> findings,
+            List<Double> throttleDelays,
+            List<Double> contentionDelays) {}
 
     public record Found(Code<Finding> finding, String sentence) {}
 

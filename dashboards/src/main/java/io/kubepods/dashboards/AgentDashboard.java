@@ -159,7 +159,9 @@ final class AgentDashboard {
                     "Agents by version",
                     "Several versions for a long time mean that a rollout does not finish: see `kubectl rollout status`.",
                     Column.CLUSTER,
-                    label("Version", "version", 170), label("Commit", "revision", 110), label("Java", "java_version", 120),
+                    label("Version", "version", 170),
+                    label("Commit", "revision", 110),
+                    label("Java", "java_version", 120),
                     value(
                             "Agents",
                             Unit.COUNT,

@@ -27,7 +27,7 @@ final class ClusterDashboard {
     private static final Stat OOM_COUNT = Stat.of(
                     "OOMs",
                     Unit.COUNT,
-                    "OOM events in pods in the selected time range. An event counts once, even if it killed several processes."
+                    "OOM incidents in pods in the selected time range. An incident counts once, even if it killed several processes."
                             + " Without the recording rules, several between two scrapes count as one.",
                     "sum(" + Ooms.RECORDED.inPods("$__range") + ") or 0 * count(kubepods_node_info{@})")
             .warnFrom(1);
@@ -152,18 +152,25 @@ final class ClusterDashboard {
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-cluster",
             "kubepods / Cluster",
-            "Start here: which workloads have problems, and what to do about them.",
+            "Start here: the open alerts, throttling, working sets and OOM kills.",
             "now-3h",
             List.of(Variable.CLUSTER, Variable.NAMESPACES),
             List.of(),
             List.of(
-                    ProblemsByWorkload.TABLE.size(24, 17),
-                    Problems.COUNT.size(6, 3),
-                    OOM_COUNT.size(6, 3),
-                    NEAR_EVICTION.size(6, 3),
-                    NODE_COUNT.size(6, 3)),
+                    AlertsByWorkload.TABLE.size(24, 7),
+                    WorstGraphs.RATIO.size(12, 7),
+                    WorstGraphs.DELAY.size(12, 7),
+                    WorstGraphs.WORKING_SET.size(12, 6),
+                    WorstGraphs.OOM_KILLS.size(12, 6)),
             List.of(
-                    Row.of("All problems", Problems.EVERY_PROBLEM.size(24, 12)),
+                    Row.of(
+                            "All problems",
+                            ProblemsByWorkload.TABLE.size(24, 17),
+                            Problems.COUNT.size(6, 3),
+                            OOM_COUNT.size(6, 3),
+                            NEAR_EVICTION.size(6, 3),
+                            NODE_COUNT.size(6, 3),
+                            Problems.EVERY_PROBLEM.size(24, 12)),
                     Row.of(
                             "OOMs and other ends",
                             EndPanels.terminations("@container", CLUSTER, NAMESPACE, POD, CONTAINER),

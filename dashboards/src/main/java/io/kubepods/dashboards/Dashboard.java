@@ -83,6 +83,7 @@ public record Dashboard(
     private String matchers(String metric) {
         boolean isOfPods = metric.startsWith("kubepods_container_")
                 || metric.startsWith("kubepods_pod_")
+                || metric.startsWith("kubepods_alert")
                 || metric.startsWith("namespace")
                 || metric.startsWith("workload");
         Stream<Variable> chosen = variables.stream()

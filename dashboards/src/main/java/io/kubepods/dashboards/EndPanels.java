@@ -22,7 +22,7 @@ final class EndPanels {
         return Graph.of(
                         "OOMs by cause",
                         Unit.COUNT,
-                        "OOM events over time, by the limit that was hit. " + CAUSES,
+                        "OOM incidents over time, by the limit that was hit. " + CAUSES,
                         Graph.line("{{cause}}", "sum by (cause) (" + ooms + ")"))
                 .as(Graph.Shape.BARS)
                 .ifEmpty(NO_OOM);

@@ -25,7 +25,7 @@ final class NodeDashboard {
     private static final Stat OOM_COUNT = Stat.of(
                     "OOMs",
                     Unit.COUNT,
-                    "OOM events in this node's pods in the selected time range. An event counts once, even if it killed several"
+                    "OOM incidents in this node's pods in the selected time range. An incident counts once, even if it killed several"
                             + " processes.",
                     "sum(" + Ooms.inNodes("$__range") + ") or 0 * count(kubepods_node_info{@})")
             .warnFrom(1);

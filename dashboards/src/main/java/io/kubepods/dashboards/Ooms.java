@@ -3,7 +3,7 @@ package io.kubepods.dashboards;
 import java.util.function.BinaryOperator;
 
 /**
- * Queries for the number of OOM events in a time range. A counter may have no 0 before its first OOM, and the timestamps miss all but the
+ * Queries for the number of OOM incidents in a time range. A counter may have no 0 before its first OOM, and the timestamps miss all but the
  * last OOM between two scrapes, so the higher of both counts. Without an OOM there is no result.
  */
 enum Ooms {

@@ -52,7 +52,8 @@ class KubectlLiveTest {
 
     @BeforeAll
     static void install() throws Exception {
-        Process check = new ProcessBuilder(Repository.path("deploy/checks/chart").toString(), "--kubectl")
+        Process check = new ProcessBuilder(
+                        Repository.path("deploy/checks/chart").toString(), "--kubectl")
                 .redirectError(Redirect.INHERIT)
                 .start();
         kubectl = Path.of(new String(check.getInputStream().readAllBytes(), UTF_8).strip());

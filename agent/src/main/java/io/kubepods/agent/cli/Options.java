@@ -109,7 +109,7 @@ public final class Options {
     @Option(
             names = "--kube.events",
             description =
-                    "Create an Event with the verdict for OOM kills, leaks, and other terminations whose cause the agent knows, at most one per minute"
+                    "Create an Event for OOM kills, leaks, and other terminations whose cause the agent knows, at most one per minute"
                             + " for the same container and cause. Needs permission to create events.")
     private boolean events;
 

@@ -8,10 +8,11 @@ public final class Version {
             Objects.requireNonNullElse(Version.class.getPackage().getImplementationVersion(), "development");
 
     /** "" for a build without git. */
-public static final String COMMIT = Objects.requireNonNullElse(Version.class.getPackage().getSpecificationVersion(), "");
+    public static final String COMMIT =
+            Objects.requireNonNullElse(Version.class.getPackage().getSpecificationVersion(), "");
 
-/** As in 0.1.0+6b058f06. */
-public static final String BUILD = COMMIT.isEmpty() ? NUMBER : NUMBER + "+" + COMMIT;
+    /** As in 0.1.0+6b058f06. */
+    public static final String BUILD = COMMIT.isEmpty() ? NUMBER : NUMBER + "+" + COMMIT;
 
-private Version() {}
+    private Version() {}
 }

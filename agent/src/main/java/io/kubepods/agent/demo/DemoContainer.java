@@ -4,6 +4,7 @@ import io.kubepods.agent.demo.DemoPodSpec.Workload;
 import io.kubepods.model.kubelet.Cpu;
 import io.kubepods.model.kubelet.Memory;
 import io.kubepods.model.kubelet.Quantities;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,8 @@ final class DemoContainer {
     /** CPU time that the container still wants. */
     private long backlogUsec;
 
-    DemoContainer(DemoPodSpec.Container spec, DemoHost host, DemoCgroup pod, int shimPid, int oomScoreAdj) {
+    DemoContainer(
+            DemoPodSpec.Container spec, DemoHost host, DemoCgroup pod, int shimPid, int oomScoreAdj, Duration age) {
         this.spec = spec;
         this.imageId = "sha256:" + host.hex(64);
         this.ending = DemoPodSpec.ENDINGS.get(spec.spec().name());
@@ -60,7 +62,7 @@ final class DemoContainer {
         this.pod = pod;
         this.shimPid = shimPid;
         this.oomScoreAdj = oomScoreAdj;
-        run = new Run(host.hex(64), host.now(), null);
+        run = new Run(host.hex(64), host.now().minus(age), null);
         scope = createScope();
     }
 
@@ -119,6 +121,14 @@ final class DemoContainer {
         switch (spec.workload()) {
             case SPIN -> want(1);
             case BURST -> want(periods / PERIODS_PER_SECOND % 20 == 5 ? 0.4 : 0.001);
+            case SPIKE -> backlogUsec += host.periodsSincePeak() == 1 ? 170_000 : 100;
+            case CHOPPY -> backlogUsec += periods % 5 % 2 == 1 ? 52_000 : 47_000;
+            case CROWDED -> {
+                want(0.08);
+                if (host.isPeak()) {
+                    scope.addPressure("cpu.pressure", Cpu.DEFAULT_PERIOD, Cpu.DEFAULT_PERIOD);
+                }
+            }
             case JVM -> {
                 want(0.26);
                 double filled = periods % 120 / 120.0;
@@ -128,7 +138,7 @@ final class DemoContainer {
                 }
             }
             case HOG -> {
-                scope.addCpu(220_000 + host.random.nextInt(20_000));
+                scope.addCpu((host.isPeak() ? 300_000 : 220_000) + host.random.nextInt(20_000));
                 double untilFull = DemoPodSpec.SHORTAGE - (double) periods / PERIODS_PER_SECOND;
                 double filled = untilFull < -20 ? 0 : Math.min(1, Math.max(0, 1 - untilFull / 180));
                 scope.holdAnon((spec.anonMi() + 4_600 * filled) * MEBI);

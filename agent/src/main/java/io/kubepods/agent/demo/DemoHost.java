@@ -1,5 +1,6 @@
 package io.kubepods.agent.demo;
 
+import io.kubepods.model.kubelet.Cpu;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Random;
@@ -28,6 +29,15 @@ final class DemoHost {
     /** The time since the start of the demo. */
     long elapsedUsec() {
         return uptimeUsec - BOOT_TO_START_USEC;
+    }
+
+    /** A peak of load begins in the second and the 32nd second of each minute. */
+    long periodsSincePeak() {
+        return Math.floorMod(elapsedUsec() - 1_000_000, 30_000_000) / Cpu.DEFAULT_PERIOD;
+    }
+
+    boolean isPeak() {
+        return periodsSincePeak() >= 1 && periodsSincePeak() <= 4;
     }
 
     /** The current time in whole seconds, as in the API. */

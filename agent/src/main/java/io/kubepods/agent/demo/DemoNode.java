@@ -1,5 +1,6 @@
 package io.kubepods.agent.demo;
 
+import io.kubepods.agent.view.Example;
 import io.kubepods.model.kubelet.Cpu;
 import io.kubepods.model.kubelet.Cpu.WeightFormula;
 import io.kubepods.model.kubelet.PodResources;
@@ -34,6 +35,12 @@ import org.slf4j.LoggerFactory;
 public final class DemoNode implements AutoCloseable {
     /** Its name in the API. */
     public static final String NAME = DemoHost.NAME;
+
+    public static final List<Example> TOUR = List.of(
+            new Example("suggest", "A low throttle ratio, but a long delay"),
+            new Example("auth", "A high ratio, but short pauses, so no alert"),
+            new Example("frontend", "A server that its neighbour ml/indexer delays"),
+            new Example("basket", "An OOM kill at a named limit"));
 
     private static final Logger LOG = LoggerFactory.getLogger(DemoNode.class);
 

@@ -42,11 +42,11 @@ final class DemoPod {
             slice.set("memory.high", slice.get("memory.max") / 2); // MemoryQoS of kubelet 1.37 sets it for pods
         }
         int shimPid = host.nextPid();
-        new DemoContainer(DemoPodSpec.SANDBOX, host, slice, shimPid, OomScoreAdj.SANDBOX);
+        new DemoContainer(DemoPodSpec.SANDBOX, host, slice, shimPid, OomScoreAdj.SANDBOX, meta.age());
         network = meta.isStatic() ? null : new DemoNetwork(meta.name().length() % 5 + 1);
         for (DemoPodSpec.Container container : meta.containers()) {
             int oomScoreAdj = OomScoreAdj.of(spec, container.spec(), DemoHost.MEMORY);
-            containers.add(new DemoContainer(container, host, slice, shimPid, oomScoreAdj));
+            containers.add(new DemoContainer(container, host, slice, shimPid, oomScoreAdj, meta.age()));
         }
     }
 

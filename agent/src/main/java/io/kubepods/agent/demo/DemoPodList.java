@@ -75,7 +75,7 @@ final class DemoPodList {
                 pod.meta.namespace(),
                 pod.meta.name(),
                 pod.uid,
-                createdAt,
+                createdAt.minus(pod.meta.age()),
                 pod.configHash == null ? accepted(pod) : MIRROR.formatted(pod.configHash),
                 pod.configHash == null ? owner(pod.meta.name()) + deletion(pod) : "",
                 DemoHost.NAME,
@@ -90,10 +90,10 @@ final class DemoPodList {
                 each(pod, true, DemoPodList::status));
     }
 
-    /** Batch work is meant to take the CPUs that are left. */
+    /** A database is meant to wait for its disk. */
     private static String accepted(DemoPod pod) {
-        boolean isHog = pod.containers.get(0).spec.workload() == DemoPodSpec.Workload.HOG;
-        return isHog ? "\"kubepods-exporter/accept\": \"cpu_hog\"" : "";
+        boolean isDatabase = pod.containers.get(0).spec.workload() == DemoPodSpec.Workload.CACHE;
+        return isDatabase ? "\"kubepods-exporter/accept\": \"io_wait\"" : "";
     }
 
     /** The kubelet leaves an evicted pod in the API. */

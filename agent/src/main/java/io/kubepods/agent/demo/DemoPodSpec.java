@@ -8,6 +8,7 @@ import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,12 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         SPIN,
         /** Works for 400 ms every 20 s. It is throttled then, which a 5-minute rate hides. */
         BURST,
+        /** Gets one request of 170 ms at each peak. */
+        SPIKE,
+        /** Many small requests, which use most of its limit. It catches up in the next period. */
+        CHOPPY,
+        /** A server that waits for 400 ms at each peak, when {@link #HOG} takes all CPUs. */
+        CROWDED,
         /** A heap just below the memory limit, which is collected every 12 s. It sometimes reaches the limit. */
         JVM,
         /** Leaks memory until the kernel kills it, after 15 to 35 s. */
@@ -85,6 +92,10 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         ml          trainer-0                     trainer        python3           0    0 128   0 CALM    1  4  96
         ml          notebook-0                    notebook       python3           0    0  64   0 CALM    1  4  41
         ml          scorer-0                      scorer         python3           0    0  64   0 CALM    1  4  37
+        web         suggest-5d8c7b9f46-q4tzn      suggest        suggest          50  200  64 128 SPIKE   1  6  52
+        web         auth-7c6b5d8f94-h7wxm         auth           auth            450  500  64 128 CHOPPY  1  8  38
+        web         frontend-6f9d4c7b58-s2kpl     frontend       nginx            50    0  64 128 CROWDED 1  4  27
+        web         basket-8b7d6c5f49-v5njr       basket         node            100  300 128 256 SLOW_LEAK 1 11 84
         """;
 
     /**
@@ -156,6 +167,11 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
 
     private static @Nullable BigDecimal positive(String number, String unit) {
         return number.equals("0") ? null : new BigDecimal(number).multiply(new BigDecimal(unit));
+    }
+
+    /** The pods of the tour have been running for an hour, because a container's first minutes open no alert. */
+    Duration age() {
+        return namespace.equals("web") ? Duration.ofHours(1) : Duration.ZERO;
     }
 
     boolean isStatic() {

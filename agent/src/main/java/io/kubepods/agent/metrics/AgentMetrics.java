@@ -65,7 +65,8 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
     private final Map<String, Boolean> inProfile = new ConcurrentHashMap<>();
 
     /** @param more families of other parts of the agent */
-    public AgentMetrics(NodeSampler sampler, String version, String commit, List<Family<Status>> more, Profile profile) {
+    public AgentMetrics(
+            NodeSampler sampler, String version, String commit, List<Family<Status>> more, Profile profile) {
         this.profile = profile;
         this.sampler = sampler;
         Families<Status> all = new Families<>();
@@ -128,8 +129,15 @@ public final class AgentMetrics implements MetricSource, AutoCloseable {
         process();
         // Micrometer makes kubepods_agent_build_info and kubepods_agent_scan_duration_seconds of these names.
         Gauge.builder("kubepods.agent.build.info", () -> 1)
-                .description("Always 1. The labels have the version and the commit of the agent, and the version of Java.")
-                .tags("version", version, "revision", commit.isEmpty() ? "unknown" : commit, "java_version", System.getProperty("java.version", ""))
+                .description(
+                        "Always 1. The labels have the version and the commit of the agent, and the version of Java.")
+                .tags(
+                        "version",
+                        version,
+                        "revision",
+                        commit.isEmpty() ? "unknown" : commit,
+                        "java_version",
+                        System.getProperty("java.version", ""))
                 .register(registry);
         ticks = Timer.builder("kubepods.agent.scan.duration")
                 .description("Duration of a tick: finding cgroups, and reading the files that are read every time.")

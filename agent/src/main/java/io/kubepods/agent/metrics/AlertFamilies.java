@@ -5,12 +5,12 @@ import static java.util.Objects.requireNonNullElse;
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
 import io.kubepods.agent.metrics.exposition.Families;
 import io.kubepods.agent.metrics.exposition.Family;
-import io.kubepods.agent.metrics.exposition.MetricUnits;
 import io.kubepods.alert.AlertLabels;
 import io.kubepods.alert.OpenAlert;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.measure.needs.Resource;
 import io.prometheus.metrics.model.snapshots.Labels;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.StringNode;
@@ -34,25 +34,41 @@ final class AlertFamilies {
                         "Has a series while a problem deserves a message. Its labels stay the same for that time. The value is the number of"
                                 + " terminations or of waiting pods, the seconds of a delay by a CPU limit (0 if the container does not catch up), or the seconds until growing memory reaches a limit; otherwise 1.");
         addLabels(all, podLabels);
-        all.add("kubepods_alert_recommended_limit_bytes", AlertFamilies::recommendedLimit)
+        all.add("kubepods_alert_recommended_bytes", AlertFamilies::recommendedBytes)
                 .help(
-                        "The label recommended of kubepods_alert as a number, if it is a memory limit. Rules take the highest of all replicas.");
+                        "The label recommended of kubepods_alert as a number, if it is a memory limit or the request of a culprit. Rules take the highest of all replicas.");
+        addLabels(all, podLabels);
+        all.add("kubepods_alert_recommended_cores", AlertFamilies::recommendedCores)
+                .help("The label recommended of kubepods_alert as a number, if it is the CPU limit of a culprit.");
         addLabels(all, podLabels);
         return all.toList();
     }
 
-    private static double recommendedLimit(OpenAlert alert) {
-        AlertLabels labels = alert.labels();
-        return labels.setting().endsWith(Resource.MEMORY.limitName)
-                ? MetricUnits.of(QuantityReader.bytes(StringNode.valueOf(labels.recommended())))
-                : Double.NaN;
+    private static double recommendedBytes(OpenAlert alert) {
+        boolean isWanted =
+                is(Alert.NODE_MEMORY_STALL, alert) || alert.labels().setting().endsWith(Resource.MEMORY.limitName);
+        return isWanted ? recommended(alert) : Double.NaN;
+    }
+
+    private static double recommendedCores(OpenAlert alert) {
+        return is(Alert.NODE_CPU_CONTENTION, alert) ? recommended(alert) : Double.NaN;
+    }
+
+    private static double recommended(OpenAlert alert) {
+        BigDecimal amount =
+                QuantityReader.amount(StringNode.valueOf(alert.labels().recommended()));
+        return amount == null ? Double.NaN : amount.doubleValue();
     }
 
     private static void addLabels(Families<OpenAlert> all, Map<String, String> podLabels) {
         all.text("alert", each -> each.labels().alert())
                 .text("problem", each -> each.labels().problem())
-                .text("cause", each -> isEviction(each) ? "" : each.labels().cause())
-                .text("resource", each -> isEviction(each) ? each.labels().cause() : "")
+                .text(
+                        "cause",
+                        each -> is(Alert.EVICTED, each) ? "" : each.labels().cause())
+                .text(
+                        "resource",
+                        each -> is(Alert.EVICTED, each) ? each.labels().cause() : "")
                 .text("limit", each -> each.labels().limit())
                 .text("setting", each -> each.labels().setting())
                 .text("recommended", each -> each.labels().recommended())
@@ -65,8 +81,8 @@ final class AlertFamilies {
                 (name, key) -> all.text(name, each -> each.labels().podLabels().getOrDefault(key, "")));
     }
 
-    private static boolean isEviction(OpenAlert alert) {
-        return alert.labels().alert().equals(Alert.EVICTED.label());
+    private static boolean is(Alert kind, OpenAlert alert) {
+        return alert.labels().alert().equals(kind.label());
     }
 
     static Labels labels(OpenAlert alert) {

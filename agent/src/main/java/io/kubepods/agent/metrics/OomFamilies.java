@@ -53,7 +53,7 @@ final class OomFamilies {
         Families<OomSeries> all = new Families<>();
         all.add("kubepods_container_oom_last_limit_bytes", "cause")
                 .help(
-                        "Memory limit that the last OOM event in the container hit. No series before the first one, or if the limit is not known.");
+                        "Memory limit that the last OOM incident in the container hit. No series before the first one, or if the limit is not known.");
         for (OomCause cause : OomCause.values()) {
             all.with(cause.label(), subject -> MetricUnits.of(subject.counts().lastLimitBytes(cause)));
         }
@@ -67,8 +67,8 @@ final class OomFamilies {
                 .help("Processes killed by the OOM killer " + where
                         + ". The kernel counts the victim of a group kill twice (memory.events oom_kill).");
         all.add(incidents, "cause")
-                .help("OOM events " + where
-                        + ", by the limit that was hit. One event may kill several processes. Events before the agent"
+                .help("OOM incidents " + where
+                        + ", by the limit that was hit. One may kill several processes. Those before the agent"
                         + " first saw the pod are not included.");
         for (OomCause cause : OomCause.values()) {
             all.with(
@@ -76,7 +76,7 @@ final class OomFamilies {
                     subject -> MetricUnits.of(counts.apply(subject).incidents(cause)));
         }
         all.add(lastTime, "cause")
-                .help("Time of the last OOM event " + where
+                .help("Time of the last OOM incident " + where
                         + ", in seconds since 1970. No series before the first one.");
         for (OomCause cause : OomCause.values()) {
             all.with(cause.label(), subject -> {

@@ -1,11 +1,11 @@
 package io.kubepods.agent.state;
 
-import java.nio.file.Path;
 import java.io.IOException;
-import java.nio.file.Files;
-
-import java.nio.file.LinkOption;
 import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+
 /** {@code ChangeOwner DIRECTORY UID} gives the state's directory and its files to the agent's user. The chart's init container runs it, because the image has no chown. */
 public final class ChangeOwner {
     private ChangeOwner() {}
@@ -14,7 +14,8 @@ public final class ChangeOwner {
         try {
             change(Path.of(arguments[0]), Integer.parseInt(arguments[1]));
         } catch (IOException e) {
-            System.err.println("Cannot give " + arguments[0] + " to user " + arguments[1] + " (" + e + "). Check state.hostPath, or turn off state.prepareHostPath.");
+            System.err.println("Cannot give " + arguments[0] + " to user " + arguments[1] + " (" + e
+                    + "). Check state.hostPath, or turn off state.prepareHostPath.");
             System.exit(1);
         }
     }

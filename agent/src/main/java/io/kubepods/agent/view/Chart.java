@@ -1,5 +1,6 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.measure.history.Series;
 import io.kubepods.measure.history.Timeline;
@@ -75,8 +76,17 @@ record Chart(
             }
             pairs.add(new Plot(timelines, ends).pair());
         });
-        pairs.sort(Comparator.comparing(pair -> pair.charts.get(0).marks.isEmpty()));
+        pairs.sort(Comparator.<Pair>comparingInt(pair -> -severity(pod, pair.container))
+                .thenComparing(pair -> pair.charts.get(0).marks.isEmpty()));
         return pairs;
+    }
+
+    private static int severity(PodReport pod, String container) {
+        return pod.problems().stream()
+                .filter(each -> container.equals(each.container()))
+                .mapToInt(Problem::severity)
+                .max()
+                .orElse(0);
     }
 
     /** Moves the text of a request aside if it is close to that of the limit. */

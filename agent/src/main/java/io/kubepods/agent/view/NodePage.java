@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The page of the node. It works without JavaScript: links sort, and a form filters. With JavaScript it updates every two seconds.
@@ -21,7 +22,13 @@ import java.util.Set;
  * @param nodeName in the API; "" if unknown
  */
 record NodePage(
-        NodeReport node, TerminationReport ends, NodeQuery query, String nodeName, String version, String metricsPath) {
+        NodeReport node,
+        TerminationReport ends,
+        NodeQuery query,
+        String nodeName,
+        String version,
+        String metricsPath,
+        List<Example> examples) {
     private static final int MAX_ROWS = 200;
     private static final int MAX_ENDS = 3;
 
@@ -55,10 +62,15 @@ record NodePage(
     }
 
     ContainerTable table(List<ContainerReport> selected) {
-        List<ContainerReport> shown =
-                query.isAll() ? selected : selected.stream().limit(MAX_ROWS).toList();
+        Stream<ContainerReport> first = examples.stream()
+                .filter(each -> query.order() == ContainerOrder.TROUBLE)
+                .flatMap(each -> selected.stream().filter(row -> row.container().equals(each.container())));
+        List<ContainerReport> shown = Stream.concat(first, selected.stream())
+                .distinct()
+                .limit(query.isAll() ? selected.size() : MAX_ROWS)
+                .toList();
         boolean isByRank = query.order() == ContainerOrder.OOM_RANK || query.order() == ContainerOrder.EVICTION;
-        return new ContainerTable(shown, query, isByRank || isShortOfMemory(), node.time());
+        return new ContainerTable(shown, query, isByRank || isShortOfMemory(), node.time(), examples);
     }
 
     private boolean isShortOfMemory() {

@@ -38,7 +38,7 @@ record PodPage(NodeReport node, String name, @Nullable PodReport pod, String err
     }
 
     ContainerTable table() {
-        return new ContainerTable(rows(), null, false, node.time());
+        return new ContainerTable(rows(), null, false, node.time(), List.of());
     }
 
     /** Without a report, the rows have the problems. */

@@ -31,8 +31,14 @@ public final class Routes {
     private final String nodeName;
     private final String version;
     private final String metricsPath;
+    private final List<Example> examples;
 
     public Routes(NodeSampler sampler, String nodeName, String version, String metricsPath) {
+        this(sampler, nodeName, version, metricsPath, List.of());
+    }
+
+    public Routes(NodeSampler sampler, String nodeName, String version, String metricsPath, List<Example> examples) {
+        this.examples = examples;
         this.sampler = sampler;
         reports = new Reports(sampler);
         this.nodeName = nodeName;
@@ -85,7 +91,8 @@ public final class Routes {
                                 NodeQuery.of(request),
                                 nodeName,
                                 version,
-                                metricsPath)
+                                metricsPath,
+                                examples)
                         .render();
     }
 

@@ -16,15 +16,15 @@ import java.util.stream.Collectors;
  *
  * <pre>
  * 14 containers, 9 in trouble · memory available 6.17Gi of 7.77Gi, 5.41Gi until eviction · 15:18:46 UTC
- * CONTAINER                        THROT WORST    CPU/LIMIT      MEMORY/LIMIT  OOMS  TROUBLE
- * shop/cart-7c9d8b6f5d-4xk2p/cart  100 % 100 %    179m/200m      43.6Mi/128Mi     0  throttled in 100 % of periods by …
+ * CONTAINER                           DELAY THROT WORST    CPU/LIMIT      MEMORY/LIMIT  OOMS  TROUBLE
+ * shop/cart-7c9d8b6f5d-4xk2p/cart  at limit 100 % 100 %    179m/200m      43.6Mi/128Mi     0  throttled in 100 % of periods by …
  * </pre>
  */
 public final class TopText {
     /** The columns if the output is not a terminal. Each container has one line. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
 
-    private static final int NUMBERS = 6 + 6 + 13 + 18 + 6;
+    private static final int NUMBERS = 9 + 6 + 6 + 13 + 18 + 6;
     private static final int LEAST_NAME = 20;
     private static final int LEAST_REASONS = 40;
 
@@ -74,7 +74,7 @@ public final class TopText {
         String afterNumbers = isNarrow ? margin : "  ";
         lines.add(new Line(
                 nodeColumn.apply("NODE")
-                        + line(name, "CONTAINER", "THROT", "WORST", "CPU/LIMIT", "MEMORY/LIMIT", "OOMS")
+                        + line(name, "CONTAINER", "DELAY", "THROT", "WORST", "CPU/LIMIT", "MEMORY/LIMIT", "OOMS")
                         + (isNarrow ? "" : "  TROUBLE"),
                 0));
         int shown = 0;
@@ -132,11 +132,19 @@ public final class TopText {
         return line(
                 name,
                 shortened(SafeText.of(container.path()), name),
+                delay(cpu),
                 HumanUnits.percent(container.throttled()),
                 HumanUnits.percent(container.throttledWorst()),
                 of(HumanUnits.cores(cpu.cores()), HumanUnits.cores(cpu.limitCores())),
                 of(HumanUnits.bytes(memory.workingSetBytes()), HumanUnits.bytes(memory.limitBytes())),
                 Objects.toString(container.ooms(), "0"));
+    }
+
+    private static String delay(ContainerReport.Cpu cpu) {
+        if (cpu.staysAtLimit()) {
+            return "at limit";
+        }
+        return cpu.keepsWaiting() ? "waiting" : HumanUnits.delay(cpu.longestDelay());
     }
 
     private static String reasons(ContainerReport container) {
@@ -148,7 +156,7 @@ public final class TopText {
     }
 
     private static String line(int name, Object... columns) {
-        return String.format(Locale.ROOT, "%-" + name + "s %5s %5s %12s %17s %5s", columns);
+        return String.format(Locale.ROOT, "%-" + name + "s %8s %5s %5s %12s %17s %5s", columns);
     }
 
     /** Cuts the middle of a name, because its end has the container's name. */

@@ -22,7 +22,7 @@ final class PendingResize implements Amendment {
             "resize_failed",
             Check.Scope.POD,
             "The kubelet has accepted a resize of the pod, but cannot apply it.",
-            "Read the kubelet's message, which the verdict quotes.");
+            "Read the kubelet's message, which `explain` quotes.");
 
     @Override
     public List<Kind> kinds() {

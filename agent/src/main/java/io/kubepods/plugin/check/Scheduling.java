@@ -29,7 +29,7 @@ final class Scheduling implements PodCheck {
             "unschedulable",
             Check.Scope.POD,
             "The pod has no node: none fits, its claim has no volume, it has scheduling gates, or no scheduler has handled it for 30 s.",
-            "The verdict quotes the scheduler. Change what the pod asks for, or add a node that fits.");
+            "`explain` quotes the scheduler. Change what the pod asks for, or add a node that fits.");
 
     private static final Duration USUAL = Duration.ofSeconds(30);
     private static final Duration PROVISIONING = Duration.ofMinutes(1);

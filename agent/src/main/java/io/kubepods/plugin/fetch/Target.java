@@ -42,6 +42,13 @@ public record Target(String namespace, String kind, String name) {
     private static final String RANDOM = "[bcdfghjklmnpqrstvwxz2456789]";
 
     private static final String SUFFIX = "(-\\d+|(-\\d+|-" + RANDOM + "{5,10})?-" + RANDOM + "{5})";
+
+    /** A generated name is cut to 58 characters before its five random ones. */
+    static final int KEPT_OF_NAME = 58;
+
+    /** A Deployment adds up to twelve characters before that. */
+    private static final int LONGEST_WHOLE_NAME = KEPT_OF_NAME - 12;
+
     private static final Pattern NAMES = Pattern.compile("[\\w.-]+(/[\\w.-]+){0,2}");
 
     public static Target parse(String text, String namespace) {
@@ -120,9 +127,15 @@ public record Target(String namespace, String kind, String name) {
 
     /** Decides by the name alone, for a pod that no longer exists. */
     public boolean mayHaveOwned(String pod) {
-
-        return (mayBePod() && pod.equals(name))
-                || (!kind.equals("pod") && !isService() && pod.matches(Pattern.quote(name) + SUFFIX));
+        if (kind.equals("pod") || isService() || pod.equals(name)) {
+            return mayBePod() && pod.equals(name);
+        }
+        boolean isCut = name.length() > LONGEST_WHOLE_NAME && pod.length() == KEPT_OF_NAME + 5;
+        boolean hasOwnSuffixes = !kind.isEmpty() && !SHORT_NAMES.containsValue(kind);
+        if (isCut || hasOwnSuffixes) {
+            return pod.regionMatches(0, name + "-", 0, Math.min(KEPT_OF_NAME, name.length() + 1));
+        }
+        return pod.matches(Pattern.quote(name) + (kind.equals("cronjob") ? "(-\\d{8})?" : "") + SUFFIX);
     }
 
     /** Guesses the workload from the name of a pod. */

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the pods of a target and their Events, with as few other pods as possible. It announces the requests that follow from them. */
 final class TargetPods {
-    /** A generated name is cut to 58 characters before its suffix. */
-    private static final int KEPT_OF_NAME = 58;
 
     /** The listed pods that are not the target's. */
     final List<ClusterPod> others = new ArrayList<>();
@@ -80,8 +78,8 @@ final class TargetPods {
     }
 
     private void announceEvents() {
-        String prefix =
-                target.name().substring(0, Math.min(KEPT_OF_NAME, target.name().length()));
+        String prefix = target.name()
+                .substring(0, Math.min(Target.KEPT_OF_NAME, target.name().length()));
         sources.cluster()
                 .announce(
                         "events",

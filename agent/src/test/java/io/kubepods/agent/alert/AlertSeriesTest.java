@@ -1,12 +1,11 @@
 package io.kubepods.agent.alert;
 
-import io.kubepods.agent.support.Exposition;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.alert.OpenAlerts;
 import java.io.IOException;
@@ -334,7 +333,10 @@ class AlertSeriesTest {
 
         assertEquals(
                 OpenAlerts.MAX_SERIES,
-                node.scrapes.stream().mapToInt(each -> Exposition.of(each, "kubepods_alert").size()).max().orElseThrow());
+                node.scrapes.stream()
+                        .mapToInt(each -> Exposition.of(each, "kubepods_alert").size())
+                        .max()
+                        .orElseThrow());
         assertTrue(node.agent.sampler().status().droppedAlerts() > 0);
         assertEquals(
                 List.of("api-0 9", "ledger-0 9"),

@@ -84,7 +84,7 @@ class ThresholdsTest {
         pod.use(248);
         node.pass(16 * 60);
         List<Sample> last = node.scrapes.get(node.scrapes.size() - 1);
-        int mebibytes = (int) Exposition.of(last, "kubepods_alert_recommended_limit_bytes")
+        int mebibytes = (int) Exposition.of(last, "kubepods_alert_recommended_bytes")
                         .get(0)
                         .value()
                 >> 20;

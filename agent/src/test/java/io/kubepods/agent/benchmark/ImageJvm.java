@@ -39,9 +39,10 @@ record ImageJvm(Path checkout, Path jar) {
         if (!IS_IMAGES_JDK) {
             return "";
         }
-        Path script = checkout.resolve(Files.exists(checkout.resolve("deploy/train")) ? "deploy/train" : "deploy/image/train");
-ProcessBuilder train = new ProcessBuilder(
-                words(script + " " + cache + " " + JAVA + " " + options() + " -jar " + jar));
+        Path script = checkout.resolve(
+                Files.exists(checkout.resolve("deploy/train")) ? "deploy/train" : "deploy/image/train");
+        ProcessBuilder train =
+                new ProcessBuilder(words(script + " " + cache + " " + JAVA + " " + options() + " -jar " + jar));
         train.environment().put("JAVA_HOME", System.getProperty("java.home"));
         assertEquals(0, train.redirectError(Redirect.INHERIT).start().waitFor());
         return " -XX:AOTCache=" + cache;

@@ -60,7 +60,7 @@ class OneScreenTest {
                 demo.tick();
             }
         }
-        assertEquals(20, pods.size());
+        assertEquals(24, pods.size());
     }
 
     @ParameterizedTest

@@ -34,12 +34,12 @@ class ManualTest {
     private static final String REPOSITORY = "https://github.com/kubepods/kubepods-exporter";
 
     private static final Pattern PLUGIN = Pattern.compile("(?:kubectl |deploy/kubectl-)kubepods ([a-z]+)(.*)");
-    private static final Pattern AGENT =
-            Pattern.compile("(?:kubepods-exporter|java -jar \\S*kubepods-exporter.jar) ?([a-z]*)( .*|-.*|)");
+    private static final Pattern AGENT = Pattern.compile(
+            "(?:kubepods-exporter|java (?:-X\\S+ )*-jar \\S*kubepods-exporter.jar) ?([a-z]*)( .*|-.*|)");
     private static final String FLAG = "(?<![\\w-])(--?[a-zA-Z][\\w.-]*)";
     /** Flags of other programs that the manual names without their command. */
     private static final Pattern FOREIGN_FLAG = Pattern.compile(
-            "--(set|set-string|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64)");
+            "--(set|set-string|values|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64)");
 
     private static final Map<String, Set<String>> HELP = new ConcurrentHashMap<>();
     private static final JsonNode VALUES = YAMLMapper.shared().readTree(text("deploy/chart/values.yaml"));

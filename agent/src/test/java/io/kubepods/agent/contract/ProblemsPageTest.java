@@ -29,10 +29,20 @@ class ProblemsPageTest {
             | --- | --- |
             %s
 
-            - The worst problem comes first. Its `severity` is from 1 to 100. `top` shows it in the column `trouble`.
+            - The worst problem comes first. `top` shows its `severity` in the column `trouble`.
             - If one problem causes another, only the first is listed. Its evidence names the second.
             - `top` leaves out deleted pods. `incidents` and `explain` still have their terminations.
             - "No problem found" covers only what was checked. A check that lacks its input is listed under "Not checked".
+
+            ## Terms
+
+            - A **problem** is something that is wrong with a pod, such as a limit that delays its work.
+            - A **note** is a problem that needs no action now. It has no series and no Event.
+            - An **incident** is one moment in which something was killed or has ended abnormally. An OOM incident can kill several processes.
+            - An **alert** is [a message](../deploy/rules/README.md) about a problem that lasts, or about an OOM kill or an eviction.
+
+            A problem's severity says how bad it is for one pod, and an alert's says whether to wake somebody. So a pod that is down has a critical
+            problem, but its alert is a warning, because other replicas may still serve.
 
             ## Severity
 
@@ -42,8 +52,6 @@ class ProblemsPageTest {
             | warning | from 20 | It was killed once, is not ready, or is held back. Or it is near a limit, and no setting such as `-Xmx` will stop it first. |
             | info | from 1 | It is held back a little, a termination was planned, or a setting is risky. |
             | note | 0 | The cause is gone, the owner accepts it, or a risk is far away or may be a warm-up. |
-
-            A note has no Event, and no series in `kubepods_container_problem`.
 
             A termination has its full severity for ten minutes, and then half of it. It becomes a note:
 

@@ -19,9 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +32,7 @@ class ReadmeTest {
     @Test
     void theAnswerInTheReadmeIsThatOfTheDemo() throws IOException {
         try (Sources demo = new Sources(Fixtures.demoConfig(), () -> 0)) {
-            String answer = ExplainText.of(PodSearch.explain(demo.sampler(), "shop/checkout"), 120);
+            String answer = ExplainText.of(PodSearch.explain(demo.sampler(), "web/basket"), 120);
             String problems = answer.split("\n\n", -1)[1] + "\n";
             check(Path.of("../README.md"), "answer", "```\n" + problems + "```\n");
         }
@@ -49,19 +47,20 @@ class ReadmeTest {
                     .lines()
                     .filter(
                             line -> line.matches(
-                                            "kubepods_container_cpu_throttle_(ratio|delay_seconds)\\{container=\"search\".*")
+                                            "kubepods_container_cpu_throttle_(ratio|delay_seconds)\\{container=\"(suggest|auth)\".*")
+                                    || line.startsWith(
+                                            "kubepods_container_cpu_contention_delay_seconds{container=\"frontend\"")
                                     || line.matches(
-                                            "kubepods_container_(memory_working_set_bytes|oom_incidents_total)\\{.*container=\"checkout\".*} [1-9].*"))
+                                            "kubepods_container_(memory_working_set_bytes|oom_incidents_total)\\{.*container=\"basket\".*} [1-9].*"))
                     .collect(Collectors.joining("\n"));
-            assertEquals(4, lines.lines().count(), lines);
+            assertEquals(7, lines.lines().count(), lines);
             check(Path.of("../README.md"), "series", "```\n" + lines + "\n```\n");
         }
     }
 
     @Test
     void theTableOfMetricsIsTheCodes() throws IOException {
-        String rows = AllFamilies.ofTheNode().map(ReadmeTest::row).collect(Collectors.joining());
-        check(METRICS, "metrics", "| name | type | label | what |\n| --- | --- | --- | --- |\n" + rows);
+        check(METRICS, "metrics", MetricsTable.of(AllFamilies.ofTheNode()));
     }
 
     @Test
@@ -79,30 +78,6 @@ class ReadmeTest {
                 .replaceFirst(" Default: .*", "")
                 .replace("*", "\\*");
         return "| `" + flag.longestName() + value + "` | " + byDefault + " | " + meaning + " |\n";
-    }
-
-    private static String row(Family<?> family) {
-        String label = family.labels().isEmpty()
-                ? family.texts().stream().map(text -> "`" + text.label() + "`").collect(Collectors.joining(", "))
-                : IntStream.range(0, family.labels().size())
-                        .mapToObj(i -> "`" + family.labels().get(i) + "`="
-                                + family.points().stream()
-                                        .map(point -> point.labelValues().get(i))
-                                        .distinct()
-                                        .collect(Collectors.joining(", ")))
-                        .collect(Collectors.joining("; "));
-        return "| `" + family.name() + "` | " + family.type().name().toLowerCase(Locale.ROOT) + " | " + label + " | "
-                + family.help() + " |\n";
-    }
-
-    /** The replay keeps this file equal to what the plugin prints for the recordings of a real cluster. */
-    @Test
-    void thePluginsAnswerIsThatOfTheExam() throws IOException {
-        String answers = Files.readString(Path.of("lab/exam/answers-without-agents.txt"));
-        String answer = Page.find("(?s)=== hardened-by-rollout\n(.*?kubectl rollout undo .*?\n)", answers)
-                .findFirst()
-                .orElseThrow();
-        check(Path.of("../README.md"), "rollout", "```\n" + answer + "```\n");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static io.kubepods.PlainNode.upwards;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
@@ -14,7 +15,9 @@ import io.kubepods.agent.kubernetes.pods.PodsFile;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.view.PodSearch;
 import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -164,6 +167,40 @@ class OtherNodesTest {
                 """.formatted(minor));
         assertEquals(untilEviction * MIB, (long)
                 one("kubepods_node_memory_until_eviction_bytes", "", "").value());
+    }
+
+    /** kubernetes/enhancements#6393 plans a limit of swap for the whole pod. */
+    @ParameterizedTest
+    @CsvSource({"37, 1", "38, 0"})
+    void aValueOfANewerKubeletIsOnlyANote(int minor, int drift) throws IOException {
+        node.cgroup(CONTAINER);
+        node.write(POD, "memory.swap.max", "1048576\n");
+        api(
+                pod("containerd")
+                        .replace("\"status\"", "\"spec\": {\"containers\": [{\"name\": \"api\"}]}, \"status\""),
+                """
+                {"kind": "Node", "metadata": {"name": "worker"}, "status": {"nodeInfo": {"kubeletVersion": "v1.%d.0"}}}
+                """.formatted(minor));
+        assertFalse(labels("kubepods_pod_drift", "file").contains("memory.swap.max"));
+        node.clock.advanceSeconds(60);
+
+        assertEquals(
+                drift,
+                scrape("kubepods_pod_drift")
+                        .filter(each -> each.label("file").equals("memory.swap.max"))
+                        .mapToDouble(Sample::value)
+                        .sum());
+        PodReport report = PodSearch.explain(sampler, "cart");
+        assertEquals(
+                drift,
+                report.problems().stream()
+                        .filter(each -> each.id().equals("drift"))
+                        .count());
+        assertEquals(
+                1 - drift,
+                report.notes().stream()
+                        .filter(each -> each.id().equals("drift"))
+                        .count());
     }
 
     @Test

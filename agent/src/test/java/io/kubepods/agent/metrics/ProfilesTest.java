@@ -99,16 +99,18 @@ class ProfilesTest {
     }
 
     @Test
-    void essentialHasWhatTheListOfProblemsSelects() {
+    void smallProfilesHaveWhatTheClustersFirstPanelsSelect() {
         JsonNode cluster = new ObjectMapper().readTree(Path.of("../dashboards/kubepods-cluster.json"));
-        JsonNode list = cluster.get("panels")
-                .valueStream()
-                .filter(panel -> panel.get("title").asString().equals("What is wrong"))
-                .findFirst()
-                .orElseThrow();
+        List<JsonNode> panels = cluster.findParents("targets");
+        List<String> queries = new ArrayList<>(cluster.findValuesAsString("definition"));
+        panels.subList(0, 6).forEach(panel -> queries.addAll(panel.findValuesAsString("expr")));
+
+        assertEquals("What is wrong", panels.get(5).get("title").asString());
+        assertEquals(Set.of(), missing("essential", queries.toString()));
+        // These two only add warnings about the agents.
         assertEquals(
-                Set.of(),
-                missing("essential", list.findValuesAsString("expr") + " " + cluster.findValuesAsString("definition")));
+                Set.of("kubepods_node_info", "kubepods_node_problems"),
+                missing("verdicts", panels.get(0).findValuesAsString("expr").toString()));
     }
 
     /** Returns the families and label values that the queries select, but the profile leaves out. */

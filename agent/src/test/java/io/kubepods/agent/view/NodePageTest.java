@@ -64,7 +64,7 @@ class NodePageTest {
                         .map(title ->
                                 Problem.titled(title).severity(70 * throttled).build())
                         .toList(),
-                new ContainerReport.Cpu(0.1, 0.2, throttled, throttled, spans, null, null, null),
+                new ContainerReport.Cpu(0.1, 0.2, throttled, throttled, spans, null, null, null, null),
                 new ContainerReport.Memory(workingSet + 20, workingSet, 1_000L, workingSet, 0L, 10L, 10L),
                 new ContainerReport.PodLimits(null, null, null, null),
                 0L,
@@ -105,9 +105,15 @@ class NodePageTest {
 
     private static String page(NodeReport node, String... query) throws IOException {
         Map<String, List<String>> parameters = query.length == 0 ? Map.of() : Map.of(query[0], List.of(query[1]));
-        return Rendered.body(
-                new NodePage(node, OOMS, NodeQuery.of(new Request("/", parameters, "")), "worker-1", "1.0", "/metrics")
-                        .render());
+        return Rendered.body(new NodePage(
+                        node,
+                        OOMS,
+                        NodeQuery.of(new Request("/", parameters, "")),
+                        "worker-1",
+                        "1.0",
+                        "/metrics",
+                        List.of())
+                .render());
     }
 
     /** Returns the containers' names in the order of the page. */
@@ -284,7 +290,13 @@ class NodePageTest {
     @Test
     void allowsNothingFromElsewhere() throws IOException {
         Response response = new NodePage(
-                        THREE, OOMS, NodeQuery.of(new Request("/", Map.of(), "")), "worker-1", "1.0", "/metrics")
+                        THREE,
+                        OOMS,
+                        NodeQuery.of(new Request("/", Map.of(), "")),
+                        "worker-1",
+                        "1.0",
+                        "/metrics",
+                        List.of())
                 .render();
         assertTrue(String.valueOf(response.headers().get("Content-Security-Policy"))
                 .startsWith("default-src 'none';"));

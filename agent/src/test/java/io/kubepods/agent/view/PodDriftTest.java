@@ -48,7 +48,8 @@ class PodDriftTest {
         String top = TopText.of(node, TopText.UNLIMITED, Integer.MAX_VALUE);
         assertTrue(top.lines().anyMatch(line -> line.startsWith("shop/resized/") && line.contains(words)), top);
         NodeQuery query = NodeQuery.of(new Request("/", Map.of(), ""));
-        NodePage page = new NodePage(node, new TerminationReport(List.of(), List.of()), query, "", "1.0", "/metrics");
+        NodePage page = new NodePage(
+                node, new TerminationReport(List.of(), List.of()), query, "", "1.0", "/metrics", List.of());
         assertTrue(Rendered.html(page.render()).contains("</small> " + words));
     }
 }

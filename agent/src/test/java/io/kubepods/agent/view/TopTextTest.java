@@ -35,7 +35,7 @@ class TopTextTest {
 
         assertEquals("3 containers, 1 in trouble · memory available 4Gi of 8Gi · 10:00:00 UTC", lines.get(0));
         assertEquals(
-                List.of("CONTAINER", "THROT", "WORST", "CPU/LIMIT", "MEMORY/LIMIT", "OOMS", "TROUBLE"),
+                List.of("CONTAINER", "DELAY", "THROT", "WORST", "CPU/LIMIT", "MEMORY/LIMIT", "OOMS", "TROUBLE"),
                 List.of(lines.get(1).split(" +")));
         assertEquals(
                 "shop/cart-7c9d8b6f5d-4xk2p/cart 94 % 100 % 200m/200m 43.6Mi/128Mi 2 throttled in 94 % of periods; drift:"
@@ -78,9 +78,9 @@ class TopTextTest {
     void reasonsAreNotCutOff() {
         String narrow = """
             3 containers, 1 in trouble · memory available 4Gi of 8Gi · 10:00:00 UTC
-            CONTAINER                       THROT WORST    CPU/LIMIT      MEMORY/LIMIT  OOMS
-            shop/cart-7c9d8b6f5d-4xk2p/cart  94 % 100 %    200m/200m      43.6Mi/128Mi     2
-              throttled in 94 % of periods; drift: cpu.max
+            CONTAINER                 DELAY THROT WORST    CPU/LIMIT      MEMORY/LIMIT  OOMS
+            shop/cart-…-4xk2p/cart           94 % 100 %    200m/200m      43.6Mi/128Mi     2
+              shop/cart-7c9d8b6f5d-4xk2p: throttled in 94 % of periods; drift: cpu.max
             0000/?[2Jx                                                             1Mi     0
             a/b/c                            98 %            ?/1500m                       0
             """;

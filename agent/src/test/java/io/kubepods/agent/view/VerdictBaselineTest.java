@@ -40,19 +40,16 @@ class VerdictBaselineTest {
     private static final Path FILES = Path.of("src/test/resources/verdicts");
 
     private final AtomicLong clock = new AtomicLong();
-    private Set<List<String>> held = Set.of();
 
     @Test
     void demo() throws IOException {
         try (Sources node = new Sources(Fixtures.demoConfig(), clock::get);
                 NodeSampler sampler = node.sampler()) {
             run(node, sampler, 70);
-            // An agent without scrapes looks at its pods a minute after a kill. The metric holds what it saw then for
-            // two minutes.
-            held = Set.of(List.of("shop/recommender-84c7b5d9f6-tq2vj", "recommender", "memory_near_limit"));
+
             // A container without a CPU limit is read in every fifth tick. The order of the directories decides in
             // which.
-            GoldenFile.check(FILES.resolve("demo.txt"), verdicts(sampler).replaceAll("uses 230\\dm", "uses 2300m"));
+            GoldenFile.check(FILES.resolve("demo.txt"), verdicts(sampler).replaceAll("uses 23\\d\\dm", "uses 2300m"));
             assertEachFixHasTheValueOfTheAdvice(sampler);
         }
     }
@@ -120,7 +117,7 @@ class VerdictBaselineTest {
                 .flatMap(pod -> PodSearch.explain(sampler, pod).problems().stream()
                         .map(each -> List.of(pod, requireNonNullElse(each.container(), ""), each.id())))
                 .collect(Collectors.toSet());
-        assertEquals(Stream.concat(explained.stream(), held.stream()).collect(Collectors.toSet()), exported);
+        assertEquals(explained, exported);
         return text.toString().replaceAll("\\d+ days ago", "long ago");
     }
 

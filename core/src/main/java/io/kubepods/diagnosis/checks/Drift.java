@@ -14,7 +14,8 @@ public final class Drift implements Check {
         return new Kind(
                         "drift",
                         Scope.POD_AND_CONTAINERS,
-                        "A kernel file of the pod or a container has another value than the spec asks for, in two reads in a row. If the file was right before, it must differ for 30 s, because a resize may reach the kernel before the agent." + " It is only a note if the kubelet is newer than this agent knows.",
+                        "A kernel file of the pod or a container has another value than the spec asks for, in two reads in a row. If the file was right before, it must differ for 30 s, because a resize may reach the kernel before the agent."
+                                + " It is only a note if the kubelet is newer than this agent knows.",
                         "Find out what wrote it: a tool on the node, an NRI plugin, or a resize that failed. A new pod gets the spec's values.")
                 .alerts(Trigger.after(Alert.PROBLEM, 29));
     }
@@ -26,24 +27,29 @@ public final class Drift implements Check {
         }
         List<Facts.Difference> all = facts.files().differences();
         if (facts.files().isKubeletNewer() && !all.isEmpty()) {
- return Result.of(describe(facts, all).evidence("The kubelet is newer than this agent knows, so this may be intended."));
-}
-List<Facts.Difference> confirmed =
+            return Result.of(describe(facts, all)
+                    .evidence("The kubelet is newer than this agent knows, so this may be intended."));
+        }
+        List<Facts.Difference> confirmed =
                 all.stream().filter(Facts.Difference::isConfirmed).toList();
         if (confirmed.isEmpty()) {
             return all.isEmpty()
                     ? Result.FINE
                     : Result.unknown("the kernel's files", "they differ from the spec, but may be changing");
         }
-        return Result.of(describe(facts, confirmed).severity(40)
- .fix("Find out what on the node wrote this. A new pod gets the spec's values.").fixedBy(Problem.OPERATOR));
-}
+        return Result.of(describe(facts, confirmed)
+                .severity(40)
+                .fix("Find out what on the node wrote this. A new pod gets the spec's values.")
+                .fixedBy(Problem.OPERATOR));
+    }
 
-private static Problem.Builder describe(Facts facts, List<Facts.Difference> differences) {
-List<String> files = differences.stream().map(Facts.Difference::file).toList();
-String owner = facts.container() == null ? "the pod's " : "";
-Problem.Builder problem = Problem.titled(owner + HumanUnits.listed(files) + (files.size() == 1 ? " differs" : " differ") + " from the spec");
-differences.forEach(each -> problem.evidence(each.file() + " is " + each.actual() + ", but should be " + each.expected() + "."));
-return problem;
+    private static Problem.Builder describe(Facts facts, List<Facts.Difference> differences) {
+        List<String> files = differences.stream().map(Facts.Difference::file).toList();
+        String owner = facts.container() == null ? "the pod's " : "";
+        Problem.Builder problem = Problem.titled(
+                owner + HumanUnits.listed(files) + (files.size() == 1 ? " differs" : " differ") + " from the spec");
+        differences.forEach(each ->
+                problem.evidence(each.file() + " is " + each.actual() + ", but should be " + each.expected() + "."));
+        return problem;
     }
 }

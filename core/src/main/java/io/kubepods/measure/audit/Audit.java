@@ -145,9 +145,11 @@ public final class Audit {
     }
 
     /** True if the kubelet may write values that this agent does not expect. */
-public boolean isKubeletNewer() { return node != null && node.isKubeletNewer(); }
+    public boolean isKubeletNewer() {
+        return node != null && node.isKubeletNewer();
+    }
 
-public Verdict verdict(EnforcedFile file) {
+    public Verdict verdict(EnforcedFile file) {
         return verdicts[file.ordinal()];
     }
 

@@ -18,11 +18,13 @@ public record NodeFacts(
         @Nullable KubeletConfig config, int kubeletMinor, long memory, long swap, long pageSize, boolean hasQuotas) {
 
     /** The expected values follow the kubelet's source up to this version. */
-private static final int NEWEST_KNOWN_MINOR = 37;
+    private static final int NEWEST_KNOWN_MINOR = 37;
 
-boolean isKubeletNewer() { return kubeletMinor > NEWEST_KNOWN_MINOR; }
+    boolean isKubeletNewer() {
+        return kubeletMinor > NEWEST_KNOWN_MINOR;
+    }
 
-public NodeFacts withQuotas() {
+    public NodeFacts withQuotas() {
         return new NodeFacts(config, kubeletMinor, memory, swap, pageSize, true);
     }
 

@@ -47,6 +47,7 @@ public final class ContainerCpu {
         if (isNew) {
             window.tick(previousTick, 0, 0, 0, 0, 0);
         }
+        lastTime = now;
         startEndsAt = isNew ? now + Delay.START.toNanos() : now;
     }
 

@@ -145,7 +145,10 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
 
     private AlertReport missing(PodReport pod, Problem problem, List<AlertStatus> own) {
         List<Trigger> triggers = Catalogue.triggers(problem.id());
-        String lead = "No alert about " + problem.id() + forContainer(problem.container());
+        boolean isSingleEvent = triggers.stream().anyMatch(each -> each.terminations() == 1);
+        String lead = (isSingleEvent ? "No new alert about " : "No alert about ")
+                + problem.id()
+                + forContainer(problem.container());
         Optional<Alert> covering = own.stream()
                 .filter(AlertReporter::isOpen)
                 .filter(each -> triggers.stream().anyMatch(trigger -> covers(each, trigger, problem)))
@@ -200,7 +203,9 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
             boolean isNew =
                     requireNonNullElse(problem.time(), now).plusSeconds(60).isAfter(now);
             return trigger.alert().ruleName()
-                    + (isNew ? " opens when the agent has its names." : " opens if it happens again.");
+                    + (isNew
+                            ? " opens when the agent has its names."
+                            : " opens if it happens again. An alert by workload resolves half an hour late.");
         }
         if (trigger.alert().joinsVictims()) {
             return trigger.alert().ruleName() + " opens if other workloads keep a server waiting for "

@@ -270,7 +270,8 @@ public final class NodeReporter {
                 Collections.unmodifiableList(spans),
                 Known.number(container.contention()),
                 Known.number(Delay.roundUp(container.cpu().delaySeconds())),
-                Known.number(Delay.roundUp(container.cpu().contentionDelay().seconds())));
+                Known.number(Delay.roundUp(container.cpu().contentionDelay().seconds())),
+                container.cpu().isAtLimit() ? true : null);
     }
 
     private static Memory memory(ContainerState container) {

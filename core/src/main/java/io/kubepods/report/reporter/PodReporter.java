@@ -21,6 +21,7 @@ import io.kubepods.measure.history.Timeline;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
+import io.kubepods.measure.throttling.Delay;
 import io.kubepods.model.Code;
 import io.kubepods.model.Gap;
 import io.kubepods.model.kubelet.ContainerSpec;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +44,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -221,7 +224,22 @@ public final class PodReporter {
                 Stream.of(Finding.values())
                         .filter(container.audit()::has)
                         .map(finding -> new PodReport.Found(Code.of(finding), new AuditFinding(finding).sentence()))
-                        .toList());
+                        .toList(),
+                longestByMinute(container.cpu().ownDelay(), container.cpu().delayByPod()),
+                longestByMinute(container.cpu().contentionDelay().delay(), null));
+    }
+
+    private static List<Double> longestByMinute(@Nullable Delay one, @Nullable Delay other) {
+        List<Double> longest = IntStream.range(0, Delay.MINUTES)
+                .mapToObj(age -> Delay.roundUp(Math.max(seconds(one, age), seconds(other, age))))
+                .toList();
+        return Collections.max(longest) > 0 ? longest : List.of();
+    }
+
+    private static double seconds(@Nullable Delay delay, int age) {
+        return delay == null || age >= delay.minutes().size()
+                ? 0
+                : delay.minutes().get(age);
     }
 
     /** The files that exist or should have a known value. */

@@ -9,6 +9,7 @@ import static io.kubepods.dashboards.rules.Queries.recommendedMebibytes;
 import static io.kubepods.dashboards.rules.Queries.series;
 
 import io.kubepods.diagnosis.Alert;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** All alerts with their words, either by workload or by pod. */
@@ -246,11 +247,13 @@ final class AlertTable {
                           (kubepods_agent_build_info unless on (cluster, job, instance) kubepods_agent_dropped_total{list="alert_series"})
                           or kubepods_agent_alerts_disabled
                         )""")
- .comment("Each agent that knows kubepods_alert has this counter, in every profile.")
- .after("10m")
- .summary("{{ if eq $value 1.0 }}One node gets{{ else }}{{ $value }} nodes get{{ end }} no alerts, because the agent does not serve kubepods_alert.")
- .description("Its image is older than these rules, or it runs with --metrics.disable=problems. Upgrade it to an image with a new tag, or remove that flag."),
-new Rule(
+                        .comment("Each agent that knows kubepods_alert has this counter, in every profile.")
+                        .after("10m")
+                        .summary(
+                                "{{ if eq $value 1.0 }}One node gets{{ else }}{{ $value }} nodes get{{ end }} no alerts, because the agent does not serve kubepods_alert.")
+                        .description(
+                                "Its image is older than these rules, or it runs with --metrics.disable=problems. Upgrade it to an image with a new tag, or remove that flag."),
+                new Rule(
                                 "KubepodsLabelsOverridden",
                                 "group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=\"\"} or kubepods_alert{exported_namespace!=\"\"})")
                         .summary(
@@ -261,37 +264,45 @@ new Rule(
 
     Stream<Rule> ofNeighbours() {
         return Stream.of(
-                ofCrowdedNode(Alert.NODE_CPU_CONTENTION, "CPUs", """
+                ofCrowdedNode(Alert.NODE_CPU_CONTENTION, "CPUs", Queries::recommendedMillicores, """
                         {{- if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind }} {{ $labels.culprit }} uses far more CPU than it requests.
                         If its work can wait, set %s,
                         and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods.
                         {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time. Limit it, for example with CPUQuota of systemd.
                         {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they use, or none. Set their requests.cpu higher.
                         {{- else }} The node is too full. Move pods to other nodes, or raise requests.cpu of the waiting pods.{{ end }}
-                        """.formatted(settingOr("a lower CPU limit"))),
-                ofCrowdedNode(Alert.NODE_MEMORY_STALL, "memory", """
+                        """.formatted(
+                                settingOr("limits.cpu: %.0fm", "a lower CPU limit"))),
+                ofCrowdedNode(Alert.NODE_MEMORY_STALL, "memory", Queries::recommendedMebibytes, """
                         {{- if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit }} holds far more memory than it requests. Look for a leak.
                         If it needs that much, set %s,
                         so that it gets a node with enough room.
                         {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
                         {{- else }} The node is too full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
-                        """.formatted(settingOr("a higher request"))));
+                        """.formatted(
+                                settingOr("requests.memory: %.0fMi", "a higher request"))));
     }
 
-    private static String settingOr(String otherwise) {
+    private String settingOr(String format, String withoutValue) {
+        String otherwise = byWorkload
+                ? "{{ if and $labels.workload (gt $value 0.0) }}{{ printf \"" + format + "\" $value }}{{ else }}"
+                        + withoutValue + "{{ end }}"
+                : withoutValue;
         return "{{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}" + otherwise
                 + "{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }}";
     }
 
     /** A workload that crowds several nodes is one alert. Any other cause belongs to its node. */
-    private Rule ofCrowdedNode(Alert alert, String resource, String advice) {
+    private Rule ofCrowdedNode(Alert alert, String resource, BinaryOperator<String> recommendation, String advice) {
         String matchers = is(alert) + HAS_OWN_NAMESPACE;
         String query = series(matchers, SHORT);
         String node = NODE;
+        String waiting = "{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}";
         String command = "Run: kubectl kubepods explain node/" + NODE;
         if (byWorkload) {
-            query = join("max", series(matchers + ", workload!=\"\"", LONG))
-                    + "\nor max without (setting, recommended) (" + series(matchers + ", workload=\"\"", LONG) + ")";
+            query = join("max", recommendation.apply(matchers + ", workload!=\"\"", LONG)) + "\nor "
+                    + series(matchers + ", workload=\"\"", LONG);
+            waiting = "{{ if $labels.workload }}Other pods wait.{{ else }}" + waiting + "{{ end }}";
             node = "{{ or $labels.node $labels.instance \"its nodes\" }}";
             command = "{{ if $labels.workload }}" + explain + "\n{{- else }}" + command + "{{ end }}";
         }
@@ -299,9 +310,6 @@ new Rule(
                 .summary(
                         "{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the "
                                 + resource + " of " + node + ".")
-                .description(
-                        "{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}",
-                        advice,
-                        command);
+                .description(waiting, advice, command);
     }
 }

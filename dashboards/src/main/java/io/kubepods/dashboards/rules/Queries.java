@@ -31,9 +31,15 @@ final class Queries {
         return "last_over_time(kubepods_alert{" + matchers + "}[" + range + "])";
     }
 
-    /** Has the same series, but their value is the recommended limit in MiB, or 0 if there is none. */
+    /** Has the same series, but their value is the recommended memory in MiB, or 0 if there is none. */
     static String recommendedMebibytes(String matchers, String range) {
-        return "ceil(last_over_time(kubepods_alert_recommended_limit_bytes{%s}[%s]) / 2^20)\nor 0 * %s"
+        return "ceil(last_over_time(kubepods_alert_recommended_bytes{%s}[%s]) / 2^20)\nor 0 * %s"
+                .formatted(matchers, range, series(matchers, range));
+    }
+
+    /** Like {@link #recommendedMebibytes}, for CPU. */
+    static String recommendedMillicores(String matchers, String range) {
+        return "1000 * last_over_time(kubepods_alert_recommended_cores{%s}[%s])\nor 0 * %s"
                 .formatted(matchers, range, series(matchers, range));
     }
 

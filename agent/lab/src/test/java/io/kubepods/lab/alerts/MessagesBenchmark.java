@@ -63,6 +63,7 @@ class MessagesBenchmark {
         Path own = Files.createTempDirectory(directory, "story");
         List<Firing> all = new ArrayList<>();
         try (AlertCluster cluster = new AlertCluster(own)) {
+            cluster.pass(1); // so that the agents see the pods start
             cluster.pass(Story.MINUTES, story.script().start(cluster));
             cluster.pass(MINUTES_AFTER);
             try (FiringAlerts alerts =

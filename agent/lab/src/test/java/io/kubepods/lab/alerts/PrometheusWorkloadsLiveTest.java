@@ -3,6 +3,7 @@ package io.kubepods.lab.alerts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.lab.alerts.FiringAlerts.Firing;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The alerts by workload, from the real agents of three nodes. They are scraped by annotation, and their pods are replaced every ten minutes. */
 class PrometheusWorkloadsLiveTest {
@@ -148,11 +151,30 @@ class PrometheusWorkloadsLiveTest {
         assertFired("warning throttled export 200m");
     }
 
-    @Test
-    void aWorkloadThatCrowdsTwoNodesGetsTheOnlyAlert() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aWorkloadThatCrowdsTwoNodesGetsTheOnlyAlert(int minutesBefore) throws Exception {
+        cluster.pass(minutesBefore);
         cluster.pass(25, Story.noisyPod(cluster.nodes.get(0), 3).andThen(Story.noisyPod(cluster.nodes.get(1), 2)));
 
         assertFired("warning node_cpu_contention encoder");
+    }
+
+    @Test
+    void aVictimAlertsIfItsNodeNeverDoes() throws Exception {
+        AlertNode node = cluster.nodes.get(0);
+        TestPod web = node.runUnlimited("Deployment", "shop", "web-0", 500);
+        for (int run = 0; run < 10; run++) {
+            TestPod build = node.runUnlimited("Job", "ci" + run, "build-0", 1_000);
+            cluster.pass(3, second -> {
+                node.addPressure("", "cpu.pressure", 950);
+                web.main.run(100, 400);
+                build.main.run(14_000, 0);
+            });
+            build.delete();
+        }
+
+        assertFired("warning cpu_contention web");
     }
 
     @Test

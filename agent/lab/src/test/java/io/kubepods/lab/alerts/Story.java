@@ -3,6 +3,7 @@ package io.kubepods.lab.alerts;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.TestPod;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -32,7 +33,10 @@ record Story(String title, Script script) {
             new Story("a pod that is killed every 45 minutes", cluster -> kills(cluster, 1, 45 * MINUTE)),
             new Story("one noisy pod with 40 neighbours", cluster -> noisyPod(cluster.nodes.get(0), 40)),
             new Story("a node's OOM with ten victims", Story::nodeOom),
-            new Story("38 backups and builds that use their whole limit", Story::batch));
+            new Story("38 backups and builds that use their whole limit", Story::batch),
+            new Story("a rollout of 12 replicas that are all in an OOM loop, undone after an hour", Story::badRollout),
+            new Story("a noisy Deployment on three nodes, busy for 20 minutes of each hour", Story::hourlyNoise),
+            new Story("a CronJob that is killed in each run, every hour", cluster -> cronJob(cluster, HOUR)));
 
     private static IntConsumer rareDelays(AlertCluster cluster) {
         List<TestPod> pods = cluster.deploy("web", 30);
@@ -125,6 +129,29 @@ record Story(String title, Script script) {
             }
             Optional.ofNullable(byEnd.remove(second)).ifPresent(TestPod::succeed);
             byEnd.values().forEach(pod -> pod.throttle(10));
+        };
+    }
+
+    private static IntConsumer badRollout(AlertCluster cluster) {
+        List<TestPod> pods = new ArrayList<>();
+        return second -> {
+            if (second < 12 * MINUTE && second % MINUTE == 0) {
+                pods.addAll(cluster.deploy("web", 1));
+            } else if (second < HOUR && second % (2 * MINUTE) == 30) {
+                pods.forEach(TestPod::oomKill);
+            } else if (second == HOUR) {
+                pods.forEach(TestPod::delete);
+            }
+        };
+    }
+
+    private static IntConsumer hourlyNoise(AlertCluster cluster) {
+        List<IntConsumer> nodes =
+                cluster.nodes.stream().map(node -> noisyPod(node, 5)).toList();
+        return second -> {
+            if (second % HOUR < 20 * MINUTE) {
+                nodes.forEach(node -> node.accept(second));
+            }
         };
     }
 }

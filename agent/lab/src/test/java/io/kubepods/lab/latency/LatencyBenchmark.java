@@ -139,6 +139,19 @@ class LatencyBenchmark {
                 share(judged, each -> each.run().delay() >= UNHURT, Judgement::isWithinFactorOfTwo),
                 share(judged, each -> each.run().delay() >= HURT, Judgement::warns),
                 share(judged, each -> each.run().delay() < UNHURT, Judgement::hasWarned));
+        printAlerts(judged);
+    }
+
+    static void printAlerts(List<Judgement> judged) {
+        Predicate<Judgement> isHurt = each -> each.run().delay() >= HURT;
+        Predicate<Judgement> isUnhurt = each -> each.run().delay() < UNHURT;
+        Predicate<Judgement> byRatio = each -> each.run().exceedsUsualRatio();
+        System.out.printf(
+                "Alerts from 200 ms: %s, by a ratio of 25 %%: %s. Under 100 ms: %s, by that ratio: %s%n",
+                share(judged, isHurt, Judgement::hasAlert),
+                share(judged, isHurt, byRatio),
+                share(judged, isUnhurt, Judgement::hasAlert),
+                share(judged, isUnhurt, byRatio));
     }
 
     static String share(List<Judgement> all, Predicate<Judgement> among, Predicate<Judgement> counted) {

@@ -97,10 +97,7 @@ class ModelLatencyBenchmark {
         print(
                 "estimate is within a factor of two",
                 share(judged, each -> each.run().delay() >= 0.1, Judgement::isWithinFactorOfTwo));
-        print("warned from 200 ms", share(judged, each -> each.run().delay() >= 0.2, Judgement::warns));
-        print("warned under 100 ms", share(judged, each -> each.run().delay() < 0.1, Judgement::hasWarned));
-        print("alerted from 200 ms", share(judged, each -> each.run().delay() >= 0.2, Judgement::hasAlert));
-        print("alerted under 100 ms", share(judged, each -> each.run().delay() < 0.1, Judgement::hasAlert));
+        LatencyBenchmark.printAlerts(judged);
         print("throttling counted as contention", share(judged, each -> true, each -> each.contentionEstimate() > 0));
     }
 

@@ -77,6 +77,12 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
                 .orElseThrow();
     }
 
+    /** True if kubernetes-mixin's CPUThrottlingHigh would fire. It reads the counters of the container. */
+    boolean exceedsUsualRatio() {
+        JsonNode last = line.get("counters").get(line.get("counters").size() - 1);
+        return last.get(2).asLong() > 0.25 * last.get(1).asLong();
+    }
+
     long limitMillis() {
         return Math.round(1e3 * quotaMicros / setup.periodMicros);
     }

@@ -19,7 +19,6 @@ import tools.jackson.databind.ObjectMapper;
  * takes a ready archive of the image.
  */
 class ClusterLiveTest {
-    
 
     private static NodeLab lab;
     private static List<String> paths;

@@ -1,8 +1,5 @@
 package io.kubepods.lab.node;
 
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
-
 import io.kubepods.Repository;
 import io.kubepods.agent.Agent;
 import io.kubepods.agent.support.Fixtures;
@@ -12,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** One run of {@code agent/lab/NAME/guest.sh} on a real Kubernetes node. Its results are kept in {@code target/NAME-lab/out}. */
@@ -75,11 +74,17 @@ final class NodeLab {
     }
 
     /** Writes the commands of helm and kubectl in a README to a script in {@link #share}. */
-void shareInstallCommands(Path readme, String script) throws IOException {
- Files.write(share.resolve(script), Pattern.compile("(?m)^(helm|kubectl) (.*\\\\\n)*.*").matcher(Files.readString(readme)).results().map(MatchResult::group).toList());
-}
+    void shareInstallCommands(Path readme, String script) throws IOException {
+        Files.write(
+                share.resolve(script),
+                Pattern.compile("(?m)^(helm|kubectl) (.*\\\\\n)*.*")
+                        .matcher(Files.readString(readme))
+                        .results()
+                        .map(MatchResult::group)
+                        .toList());
+    }
 
-String text(String file) throws IOException {
+    String text(String file) throws IOException {
         return Files.readString(out.resolve(file));
     }
 }

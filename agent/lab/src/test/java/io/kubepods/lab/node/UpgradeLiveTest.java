@@ -1,26 +1,27 @@
 package io.kubepods.lab.node;
 
-import java.util.regex.Pattern;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.HashMap;
-import tools.jackson.databind.json.JsonMapper;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.kubepods.lab.Lab;
-import java.io.IOException;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import io.kubepods.Repository;
-import java.util.regex.MatchResult;
-import java.util.Map;
-import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.Repository;
+import io.kubepods.lab.Lab;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Upgrades the release 40012ceb on a real cluster, as {@code agent/lab/upgrade/guest.sh} describes. {@code -Dkubepods.old.image=FILE} takes a ready archive of its image. */
 class UpgradeLiveTest {
@@ -35,8 +36,11 @@ class UpgradeLiveTest {
                 git archive 40012ceb | tar -x -C "$0/old"
                 if [ -n "$1" ]; then cp "$1" "$0/old.tar"; else "$0/old/deploy/check-image" --archive "$0/old.tar"; fi
                 """;
-        Lab.run(new ProcessBuilder("sh", "-ec", script, lab.share.toString(), System.getProperty("kubepods.old.image", ""))
-                .directory(Repository.path(".").toFile()), lab.share.resolve("old.log"));
+        Lab.run(
+                new ProcessBuilder(
+                                "sh", "-ec", script, lab.share.toString(), System.getProperty("kubepods.old.image", ""))
+                        .directory(Repository.path(".").toFile()),
+                lab.share.resolve("old.log"));
         lab.shareInstallCommands(lab.share.resolve("old/README.md"), "old-readme.sh");
         lab.shareInstallCommands(Repository.path("README.md"), "readme.sh");
         lab.run("cluster", Map.of("IMAGES", lab.packageProduct(), "TIMEOUT", "2700"));
@@ -44,14 +48,24 @@ class UpgradeLiveTest {
 
     /** Returns when each alert began, by its name and its workload. */
     private static Map<String, String> alerts(String step) throws IOException {
-        return JsonMapper.shared().readTree(lab.text(step + ".alerts")).requiredAt("/data/alerts").valueStream()
+        return JsonMapper.shared()
+                .readTree(lab.text(step + ".alerts"))
+                .requiredAt("/data/alerts")
+                .valueStream()
                 .collect(Collectors.toMap(
-                        each -> (each.at("/labels/alertname").asString() + " " + each.at("/labels/workload").asString("")).strip(),
+                        each -> (each.at("/labels/alertname").asString() + " "
+                                        + each.at("/labels/workload").asString(""))
+                                .strip(),
                         each -> each.path("activeAt").asString()));
     }
 
     private static List<String> series(String step, String regex) throws IOException {
-        return Pattern.compile("(?m)^" + regex).matcher(lab.text(step + ".metrics")).results().map(MatchResult::group).sorted().toList();
+        return Pattern.compile("(?m)^" + regex)
+                .matcher(lab.text(step + ".metrics"))
+                .results()
+                .map(MatchResult::group)
+                .sorted()
+                .toList();
     }
 
     @Test
@@ -67,7 +81,10 @@ class UpgradeLiveTest {
 
     @Test
     void theNewAgentRunsAndAlerts() throws IOException {
-        assertEquals(1, series("new-image", "kubepods_agent_build_info.*revision=\"\\p{XDigit}{8}").size());
+        assertEquals(
+                1,
+                series("new-image", "kubepods_agent_build_info.*revision=\"\\p{XDigit}{8}")
+                        .size());
         assertFalse(alerts("new-image").containsKey("KubepodsAgentWithoutAlerts"));
         assertTrue(alerts("new-image").containsKey("KubepodsOom oom-killed"));
     }
@@ -82,8 +99,12 @@ class UpgradeLiveTest {
 
     @Test
     void theSamplesGiveTwoAlerts() throws IOException {
-        assertEquals(List.of("KubepodsOom oom-killed", "KubepodsThrottledTooLong throttled"),
-                alerts("standard").keySet().stream().filter(each -> each.matches(".* (oom-killed|throttled)")).sorted().toList());
+        assertEquals(
+                List.of("KubepodsOom oom-killed", "KubepodsThrottledTooLong throttled"),
+                alerts("standard").keySet().stream()
+                        .filter(each -> each.matches(".* (oom-killed|throttled)"))
+                        .sorted()
+                        .toList());
     }
 
     /** It also compares the series, because the rules' range would hide for a while that one has ended. */

@@ -26,8 +26,9 @@ class BrowserLiveTest {
                 Browser browser = new Browser(directory.resolve("profile"))) {
             browser.show(1_200, 760, false);
             browser.open("http://127.0.0.1:" + demo.port() + "/");
-            assertEquals("25", browser.evaluate("document.querySelectorAll('tbody tr').length"));
+            assertEquals("29", browser.evaluate("document.querySelectorAll('tbody tr').length"));
 
+            assertTrue(browser.evaluate(NAMES).startsWith("suggest,auth,frontend,basket,"));
             // The page refreshes itself until the user stops it.
             String readAt = "document.querySelector('#summary div:last-child dd').textContent";
             String first = browser.evaluate(readAt);
@@ -38,7 +39,7 @@ class BrowserLiveTest {
 
             // The container that is always throttled moves to the top after enough periods.
             browser.until(
-                    "[...document.querySelectorAll('tbody tr')].slice(0, 12).some(r => r.innerText.includes('cart'))");
+                    "[...document.querySelectorAll('tbody tr')].slice(0, 16).some(r => r.innerText.includes('cart'))");
             browser.until("document.querySelectorAll('svg.spark').length > 0");
 
             // Sorting and filtering work without a page load, and the back button undoes them.
@@ -53,7 +54,7 @@ class BrowserLiveTest {
             assertTrue(browser.evaluate("location.search").contains("namespace=data"));
             assertTrue(browser.evaluate("location.search").contains("sort=name"));
             browser.evaluate("history.back()");
-            browser.until(NAMES + ".split(',').length == 25");
+            browser.until(NAMES + ".split(',').length == 29");
             assertEquals("true", browser.evaluate("window.stayed"));
 
             // A refresh keeps the focus on a link.
@@ -80,10 +81,10 @@ class BrowserLiveTest {
             assertEquals("true", browser.evaluate("document.querySelector('#files').open"));
 
             pictures(demo, browser);
-            for (String pod : List.of("checkout", "pricing", "sessions")) {
+            for (String pod : List.of("suggest", "auth", "frontend", "basket")) {
                 browser.show(1_200, 760, false);
                 browser.open("http://127.0.0.1:" + demo.port() + "/pod?name=" + pod);
-                browser.until("document.querySelector('.verdict ~ .charts .line')?.getBBox().width > 200");
+                browser.until("document.querySelector('.charts .line')?.getBBox().width > 200");
                 String bottom = browser.evaluate("document.querySelector('table').offsetTop");
                 browser.show(1_200, Integer.parseInt(bottom), false);
                 browser.screenshot(picture(pod + ".png"));
@@ -96,7 +97,7 @@ class BrowserLiveTest {
     private void pictures(RunningJar demo, Browser browser) throws Exception {
         for (String page : List.of("node", "pod")) {
             browser.show(1_200, 760, false);
-            browser.open("http://127.0.0.1:" + demo.port() + (page.equals("node") ? "/" : "/pod?name=checkout"));
+            browser.open("http://127.0.0.1:" + demo.port() + (page.equals("node") ? "/" : "/pod?name=basket"));
             browser.until(
                     page.equals("node")
                             ? "document.body.innerText.includes('OOM-killed at')"

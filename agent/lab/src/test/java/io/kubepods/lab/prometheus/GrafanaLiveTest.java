@@ -106,7 +106,10 @@ class GrafanaLiveTest {
         List<String> faults = new ArrayList<>();
         for (Dashboard dashboard : Dashboard.all()) {
             String uid = dashboard.uid();
-            picture(draw(json(uid), view(END, "shop", LEAKING)), uid);
+            Seen first = draw(
+                    uid.equals("kubepods-cluster") ? tour() : json(uid), view(END, "web", "suggest-5d8c7b9f46-q4tzn"));
+            picture(first, uid);
+            assertFalse(first.has("No data"), first::toString);
             Seen whole = draw(json(uid), view(END, "shop", LEAKING).put("unfolded", true));
             picture(whole, uid + "-unfolded");
             faults.addAll(whole.faults);
@@ -117,6 +120,21 @@ class GrafanaLiveTest {
                 browser.complaints().stream()
                         .filter(each -> each.contains("exceptionThrown"))
                         .toList());
+    }
+
+    /** With the namespaces of the demo's first pods, and of their neighbour. */
+    private static ObjectNode tour() {
+        return (ObjectNode) JSON.readTree(json("kubepods-cluster").toString().replace("$namespace", "web|ml"));
+    }
+
+    @Test
+    void theClusterBeginsWithTheAlerts() throws Exception {
+        Seen seen = draw(tour(), view(END, "", ""));
+        seen.assertHas("suggest | ThrottledTooLong", " ms | 200m | limits.cpu: ");
+        seen.assertHas("indexer | NodeCpuContention", "limits.cpu: ");
+        seen.assertHas("basket | Oom", "256Mi | Look for a leak, then limits.memory: 368Mi");
+        assertFalse(seen.has("| auth |") || seen.has("unknown |"), seen::toString);
+        draw(tour(), view(END + 7_200, "", "")).assertHas("unknown", "No data");
     }
 
     @Test
@@ -206,11 +224,11 @@ class GrafanaLiveTest {
             kinds.add(kind);
             // The problems of all namespaces together need scrolling.
             String namespace = series.at("/metric/namespace").asString();
-            String list = firstPanel("kubepods-cluster").toString().replace("$namespace", namespace);
+            String list = problemList("kubepods-cluster").toString().replace("$namespace", namespace);
             draw((ObjectNode) JSON.readTree(list), view(time, "", ""))
                     .assertHas("| " + workload(pod) + " | " + kind.replace('_', ' '));
 
-            Seen seen = draw(firstPanel("kubepods-pod"), view(time, namespace, pod));
+            Seen seen = draw(problemList("kubepods-pod"), view(time, namespace, pod));
             seen.assertHas(series.at("/metric/container").asString(""), "| " + kind.replace('_', ' '));
             assertFalse(seen.has("…"), seen::toString);
         }
@@ -220,10 +238,10 @@ class GrafanaLiveTest {
 
     @Test
     void theClusterShowsTheWorstFirstAndWhatToDo() throws Exception {
-        Seen seen = draw(json("kubepods-cluster"), view(END, "", ""));
+        Seen seen = draw(problemList("kubepods-cluster"), view(END, "", ""));
         String first = seen.firstScreen.get(0);
         assertTrue(
-                first.matches("critical . shop . checkout . OOM killed . – . 1 . 2 . \\d+ minutes . Look for a leak.*"),
+                first.matches("critical . web . basket . OOM killed . – . 1 . 2 . \\d+ minutes . Look for a leak.*"),
                 first);
         seen.assertHas("pricing", "Probe failed (suspected)");
         assertFalse(seen.has("gateway"), "a healthy pod");
@@ -233,7 +251,8 @@ class GrafanaLiveTest {
     @Test
     void theClusterShowsTheDelayBesideItsProblem() throws Exception {
         // Among all problems, the row is below the first screen.
-        String ofOnePod = json("kubepods-cluster").toString().replace(PROBLEM + "{", PROBLEM + "{pod=~'search-.*', ");
+        String ofOnePod =
+                problemList("kubepods-cluster").toString().replace(PROBLEM + "{", PROBLEM + "{pod=~'search-.*', ");
         draw((ObjectNode) JSON.readTree(ofOnePod), view(END, "", "")).assertHas("search", "Throttled", " s |");
     }
 
@@ -292,7 +311,7 @@ class GrafanaLiveTest {
 
     @Test
     void anOomKillNamesItsLimit() throws Exception {
-        draw(firstPanel("kubepods-pod"), view(END, "shop", LEAKING))
+        draw(problemList("kubepods-pod"), view(END, "shop", LEAKING))
                 .assertHas("OOM killed | The container hit its own memory limit of 256Mi.");
     }
 
@@ -308,7 +327,7 @@ class GrafanaLiveTest {
         samples.add(sample("kubepods_pod_terminated_info", "web-1", 1, Map.of("workload", "web")));
         RecordedDemo.writeScrape(samples, time, prometheus);
 
-        Seen seen = draw(firstPanel("kubepods-cluster"), view(time, "", ""));
+        Seen seen = draw(problemList("kubepods-cluster"), view(time, "", ""));
         seen.assertHas("web | OOM killed | 2 | 40 |");
         seen.assertHas("stray | OOM killed | 1 | 20 |");
         String pods = json("kubepods-pod")
@@ -345,18 +364,18 @@ class GrafanaLiveTest {
         RecordedDemo.writeScrape(List.of(new Sample("up", Map.of(), 0)), down, prometheus);
 
         for (String uid : List.of("kubepods-cluster", "kubepods-node", "kubepods-pod")) {
-            assertFirstPanel(uid, healthy, "No problem found");
-            assertFirstPanel(uid, released, "Not diagnosed");
-            assertFirstPanel(uid, down, uid.endsWith("pod") ? "No data" : "Agent down");
-            assertFirstPanel(uid, gone, "No data");
+            assertProblemList(uid, healthy, "No problem found");
+            assertProblemList(uid, released, "Not diagnosed");
+            assertProblemList(uid, down, uid.endsWith("pod") ? "No data" : "Agent down");
+            assertProblemList(uid, gone, "No data");
         }
-        assertFirstPanel("kubepods-agent", released, "Exports no problems");
-        assertFirstPanel("kubepods-agent", down, "Does not answer");
-        draw(firstPanel("kubepods-pod"), view(healthy, "shop", LEAKING)).assertHas("over", "OOM killed");
+        assertProblemList("kubepods-agent", released, "Exports no problems");
+        assertProblemList("kubepods-agent", down, "Does not answer");
+        draw(problemList("kubepods-pod"), view(healthy, "shop", LEAKING)).assertHas("over", "OOM killed");
     }
 
-    private static void assertFirstPanel(String uid, long time, String text) throws Exception {
-        draw(firstPanel(uid), view(time, "payments", "gateway-78f5c6d8b4-9mzkc"))
+    private static void assertProblemList(String uid, long time, String text) throws Exception {
+        draw(problemList(uid), view(time, "payments", "gateway-78f5c6d8b4-9mzkc"))
                 .assertHas(text);
     }
 
@@ -370,10 +389,14 @@ class GrafanaLiveTest {
         return (ObjectNode) JSON.readTree(DASHBOARDS.resolve(uid + ".json"));
     }
 
-    /** In its usual place. The other panels would only take time. */
-    private static ObjectNode firstPanel(String uid) {
+    /** The list of problems, at the top. The other panels would only take time. */
+    private static ObjectNode problemList(String uid) {
         ObjectNode dashboard = json(uid);
-        JsonNode first = dashboard.at("/panels/0");
+        JsonNode first = dashboard.findParents("targets").stream()
+                .filter(panel -> panel.path("title").asString().startsWith("What is wrong"))
+                .findFirst()
+                .orElseThrow();
+        first.withObject("/gridPos").put("y", 0);
         dashboard.putArray("panels").add(first);
         return dashboard;
     }

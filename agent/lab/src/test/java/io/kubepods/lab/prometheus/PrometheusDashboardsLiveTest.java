@@ -44,7 +44,6 @@ class PrometheusDashboardsLiveTest {
             "kubepods-agent/What is wrong with the agents/", "the agent has no fault, unless the machine is busy",
             "kubepods-agent/Errors with the API server/", "the demo has no API server",
             "kubepods-agent/Errors on the node/", "nothing fails",
-            "kubepods-pod/Delay/{{container}} by others", "the demo's contention is steady, and so has no estimate",
             "kubepods-pod/Memory/pod's limit", "no pod has a memory limit of its own",
             "kubepods-pod/Threads/limit", "no container has many threads",
             "kubepods-requests/Kernel files that do not match the spec/", "all files match",

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the queries of {@code agent/QUERIES.md} on the demo. Its {@code /metrics/cadvisor} stands in for cAdvisor. */
+/** Runs the queries of {@code agent/TASKS.md} on the demo. Its {@code /metrics/cadvisor} stands in for cAdvisor. */
 class PrometheusQueriesLiveTest {
     @ParameterizedTest
     @ValueSource(strings = {"full", "lean", "essential"})
     void eachQueryHasAResult(String profile, @TempDir Path directory) throws Exception {
         List<String> queries = Pattern.compile("(?s)```promql\n(.*?)\n```")
-                .matcher(Files.readString(Repository.path("agent/QUERIES.md")))
+                .matcher(Files.readString(Repository.path("agent/TASKS.md")))
                 .results()
                 .flatMap(block -> Stream.of(block.group(1).split("\n\n", -1)))
                 .filter(query -> profile.equals("full") || !query.startsWith("# cAdvisor"))

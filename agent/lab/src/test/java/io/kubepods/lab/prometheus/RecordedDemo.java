@@ -7,6 +7,7 @@ import io.kubepods.agent.metrics.AgentMetrics;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
+import io.kubepods.agent.metrics.exposition.Families;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.support.Exposition.Sample;
@@ -15,6 +16,7 @@ import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.sampler.Reports;
+import io.kubepods.sampler.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,11 +68,16 @@ final class RecordedDemo {
 
     private static Last simulate(Path directory, RemoteWrite scrapes) throws IOException {
         MetricSettings settings = new MetricSettings(Map.of(), Profile.of("lean", List.of()), Set.of());
+        Families<Status> status = new Families<>();
+        status.add("kubepods_agent_dropped_total", "list")
+                .help("Shows that the agent has alerts.")
+                .with("alert_series", Status::droppedAlerts);
         AtomicLong now = new AtomicLong(BEGIN);
         List<Sample> samples = List.of();
         try (DemoNode demo = DemoNode.create(directory, Instant.ofEpochSecond(BEGIN));
                 Sources node = new Sources(Fixtures.config(directory), () -> (now.get() - BEGIN) * 1_000_000_000L);
-                AgentMetrics own = new AgentMetrics(node.sampler(), Version.NUMBER, Version.COMMIT, List.of(), settings.profile())) {
+                AgentMetrics own = new AgentMetrics(
+                        node.sampler(), Version.NUMBER, Version.COMMIT, status.toList(), settings.profile())) {
             node.sampler().settings().useWallClock(() -> now.get() * 1_000);
             MetricSource ofNode = new NodeMetrics(node.sampler(), settings);
             MetricSource all = scrape -> {

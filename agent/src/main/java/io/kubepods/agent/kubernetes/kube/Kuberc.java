@@ -20,22 +20,29 @@ public final class Kuberc {
     private static final String ALLOWLIST = "credentialPluginAllowlist";
     private static final String GROUP = "kubectl.config.k8s.io/";
     private static final List<String> KNOWN_VERSIONS = List.of(GROUP + "v1beta1", GROUP + "v1alpha1");
-private static final Pattern SEPARATOR = Pattern.compile("(?m)^---.*");
+    private static final Pattern SEPARATOR = Pattern.compile("(?m)^---.*");
 
     private final Path file;
-    
-/** A program runs only if each of them allows it. */
-private final List<Policy> policies;
 
-private record Policy(String name, List<String> allowed) {
- static Policy of(JsonNode preferences) {
-  return new Policy(text(preferences, POLICY), preferences.path(ALLOWLIST).valueStream()
-   .map(entry -> text(entry, text(entry, "command").isEmpty() ? "name" : "command")) // name until 1.35
-   .toList());
- }
-}
+    /** A program runs only if each of them allows it. */
+    private final List<Policy> policies;
 
-private Kuberc(Path file, List<Policy> policies) { this.file = file; this.policies = policies;
+    private record Policy(String name, List<String> allowed) {
+        static Policy of(JsonNode preferences) {
+            return new Policy(
+                    text(preferences, POLICY),
+                    preferences
+                            .path(ALLOWLIST)
+                            .valueStream()
+                            .map(entry -> text(
+                                    entry, text(entry, "command").isEmpty() ? "name" : "command")) // name until 1.35
+                            .toList());
+        }
+    }
+
+    private Kuberc(Path file, List<Policy> policies) {
+        this.file = file;
+        this.policies = policies;
     }
 
     /**
@@ -58,37 +65,43 @@ private Kuberc(Path file, List<Policy> policies) { this.file = file; this.polici
             return NONE;
         }
         List<Policy> policies = new ArrayList<>();
-JsonNode preferences;
-try {
- String text = TextFile.read(file);
- policies.addAll(newerPolicies(text));
- preferences = firstPreferences(text);
-} catch (IOException e) {
- if (policies.isEmpty()) {
- if (!named.isEmpty()) { throw invalid(file, ErrorMessages.of(e)); }
- warnings.accept("Ignoring the kuberc file " + file + ": " + ErrorMessages.of(e) + ".");
- }
- return new Kuberc(file, policies);
-}
-// The older version has no policy.
-if (text(preferences, "apiVersion").equals(GROUP + "v1beta1")) { policies.add(validPolicy(file, preferences)); }
-return new Kuberc(file, policies);
-}
+        JsonNode preferences;
+        try {
+            String text = TextFile.read(file);
+            policies.addAll(newerPolicies(text));
+            preferences = firstPreferences(text);
+        } catch (IOException e) {
+            if (policies.isEmpty()) {
+                if (!named.isEmpty()) {
+                    throw invalid(file, ErrorMessages.of(e));
+                }
+                warnings.accept("Ignoring the kuberc file " + file + ": " + ErrorMessages.of(e) + ".");
+            }
+            return new Kuberc(file, policies);
+        }
+        // The older version has no policy.
+        if (text(preferences, "apiVersion").equals(GROUP + "v1beta1")) {
+            policies.add(validPolicy(file, preferences));
+        }
+        return new Kuberc(file, policies);
+    }
 
-/** The user's kubectl may be newer than this plugin, and obey these. */
-private static List<Policy> newerPolicies(String text) {
- List<Policy> policies = new ArrayList<>();
- for (String document : SEPARATOR.split(text, -1)) {
-  try {
-   JsonNode yaml = Yaml.read(document);
-   String version = text(yaml, "apiVersion");
-   if (version.startsWith(GROUP) && !KNOWN_VERSIONS.contains(version) && yaml.hasNonNull(POLICY)) { policies.add(Policy.of(yaml)); }
-  } catch (IOException e) {
-   // No version of kubectl reads such a document.
-  }
- }
- return policies;
-}
+    /** The user's kubectl may be newer than this plugin, and obey these. */
+    private static List<Policy> newerPolicies(String text) {
+        List<Policy> policies = new ArrayList<>();
+        for (String document : SEPARATOR.split(text, -1)) {
+            try {
+                JsonNode yaml = Yaml.read(document);
+                String version = text(yaml, "apiVersion");
+                if (version.startsWith(GROUP) && !KNOWN_VERSIONS.contains(version) && yaml.hasNonNull(POLICY)) {
+                    policies.add(Policy.of(yaml));
+                }
+            } catch (IOException e) {
+                // No version of kubectl reads such a document.
+            }
+        }
+        return policies;
+    }
 
     /** A file may have documents for several versions of kubectl. Each version skips those that it cannot read. */
     private static JsonNode firstPreferences(String text) throws IOException {
@@ -115,12 +128,11 @@ private static List<Policy> newerPolicies(String text) {
             throw invalid(file, POLICY + " must be AllowAll, DenyAll or Allowlist, but is " + preferences.path(POLICY));
         }
         List<String> allowed = Policy.of(preferences).allowed;
-for (String command : allowed) {
+        for (String command : allowed) {
             if (command.isEmpty() || !Path.of(command).normalize().toString().equals(command)) {
                 throw invalid(
                         file, "each entry of " + ALLOWLIST + " needs a command, as a name or a path without . and ..");
             }
-            
         }
         if (policy.equals("Allowlist") ? allowed.isEmpty() : preferences.hasNonNull(ALLOWLIST)) {
             throw invalid(
@@ -138,9 +150,15 @@ for (String command : allowed) {
     void check(Path program, UnaryOperator<String> environment) throws IOException {
         String refusal = "The login program " + program + " is not allowed: the kuberc file " + file;
         for (Policy policy : policies) {
- if (!List.of("", "AllowAll", "Allowlist").contains(policy.name)) { throw new IOException(refusal + " has " + POLICY + ": " + policy.name + "."); }
- boolean isListed = policy.allowed.stream().flatMap(command -> Programs.find(command, environment).stream()).anyMatch(program::equals);
- if (policy.name.equals("Allowlist") && !isListed) { throw new IOException(refusal + " does not list it in " + ALLOWLIST + "."); }
-}
+            if (!List.of("", "AllowAll", "Allowlist").contains(policy.name)) {
+                throw new IOException(refusal + " has " + POLICY + ": " + policy.name + ".");
+            }
+            boolean isListed = policy.allowed.stream()
+                    .flatMap(command -> Programs.find(command, environment).stream())
+                    .anyMatch(program::equals);
+            if (policy.name.equals("Allowlist") && !isListed) {
+                throw new IOException(refusal + " does not list it in " + ALLOWLIST + ".");
+            }
+        }
     }
 }

@@ -55,7 +55,7 @@ public final class QuantityReader {
     }
 
     /** Null if it is missing, invalid, too long, or less than zero. */
-    static @Nullable BigDecimal amount(JsonNode quantity) {
+    public static @Nullable BigDecimal amount(JsonNode quantity) {
         String text = quantity.asString("");
         if (text.isEmpty() || text.length() > PodLimits.WORD) {
             return null; // BigDecimal takes quadratic time

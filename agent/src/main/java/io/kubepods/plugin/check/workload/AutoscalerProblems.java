@@ -24,7 +24,7 @@ public final class AutoscalerProblems {
                     "not_scaling",
                     Check.Scope.POD,
                     "The workload's HorizontalPodAutoscaler cannot scale it. It is only a note while new pods may still lack metrics, or if the workload is at `maxReplicas`.",
-                    "The verdict quotes the autoscaler. Often a container has no request, or the metrics API does not answer.")
+                    "`explain` quotes the autoscaler. Often a container has no request, or the metrics API does not answer.")
             .with(Trait.FOLLOWS_PODS);
 
     private static final int SEVERITY = 35;

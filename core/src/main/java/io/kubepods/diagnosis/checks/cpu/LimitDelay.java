@@ -106,7 +106,7 @@ final class LimitDelay {
         if (seconds() >= DelayEstimator.AT_LIMIT_SECONDS) {
             return (delay.isAtLimit() ? "always at " : "for long stretches at ") + name();
         }
-        return name() + " delays work by up to about " + HumanUnits.delay(seconds());
+        return name() + " delays work by up to about " + HumanUnits.delay(Delay.roundUp(seconds()));
     }
 
     boolean hasDelayInTitle() {

@@ -1,0 +1,77 @@
+package io.kubepods.agent.view;
+
+import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.measure.throttling.Delay;
+import io.kubepods.measure.throttling.DelayEstimator;
+import io.kubepods.report.PodReport;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The longest delay in each of the last minutes, as bars in the coordinates of {@link Chart}. */
+record DelayChart(List<Double> byLimit, List<Double> byOthers) {
+    private static final int MINUTE_WIDTH = (Chart.RIGHT - Chart.LEFT) / Delay.MINUTES;
+    static final int BAR_WIDTH = MINUTE_WIDTH / 2 - 1;
+
+    /** The delay of a single period must not fill the chart. */
+    private static final double LEAST_SCALE = 0.4;
+
+    record Bar(String cssClass, int x, long height) {}
+
+    /** Returns null if the container had no delay. */
+    static @Nullable DelayChart of(PodReport pod, String container) {
+        return pod.containers().stream()
+                .filter(each -> each.container().equals(container))
+                .map(each -> new DelayChart(each.throttleDelays(), each.contentionDelays()))
+                .filter(chart -> chart.seconds().findAny().isPresent())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Stream<Double> seconds() {
+        return Stream.concat(byLimit.stream(), byOthers.stream());
+    }
+
+    private static boolean isKnown(double seconds) {
+        return seconds < DelayEstimator.AT_LIMIT_SECONDS;
+    }
+
+    boolean hasUnknown() {
+        return !seconds().allMatch(DelayChart::isKnown);
+    }
+
+    private double scale() {
+        return seconds().filter(DelayChart::isKnown).reduce(LEAST_SCALE, Math::max);
+    }
+
+    List<Chart.Label> amounts() {
+        Chart.Label zero = new Chart.Label(Chart.BOTTOM, "0");
+        return seconds().noneMatch(each -> each > 0 && isKnown(each))
+                ? List.of(zero)
+                : List.of(zero, label(scale() / 2), label(scale()));
+    }
+
+    private Chart.Label label(double seconds) {
+        return new Chart.Label(Chart.BOTTOM - height(seconds), HumanUnits.delay(seconds));
+    }
+
+    /** An unknown delay rises above the scale. */
+    private long height(double seconds) {
+        return isKnown(seconds) ? Math.round((Chart.BOTTOM - Chart.TOP) * seconds / scale()) : Chart.BOTTOM;
+    }
+
+    List<Bar> bars() {
+        return Stream.concat(bars(byLimit, "k", 2 * BAR_WIDTH), bars(byOthers, "s", BAR_WIDTH))
+                .toList();
+    }
+
+    private Stream<Bar> bars(List<Double> minutes, String cssClass, int offset) {
+        return IntStream.range(0, minutes.size())
+                .filter(age -> minutes.get(age) > 0)
+                .mapToObj(age -> new Bar(
+                        isKnown(minutes.get(age)) ? cssClass : "endless",
+                        Chart.RIGHT - age * MINUTE_WIDTH - offset,
+                        height(minutes.get(age))));
+    }
+}

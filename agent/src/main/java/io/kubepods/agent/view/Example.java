@@ -1,0 +1,8 @@
+package io.kubepods.agent.view;
+
+/**
+ * A container of the demo that its page shows first.
+ *
+ * @param caption what there is to see
+ */
+public record Example(String container, String caption) {}

@@ -1,0 +1,55 @@
+package io.kubepods.agent.contract;
+
+import io.kubepods.agent.metrics.exposition.Family;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The table of METRICS.md. Metrics that mean the same for a container, a pod and a slice share a row. */
+final class MetricsTable {
+    private MetricsTable() {}
+
+    static String of(Stream<Family<?>> families) {
+        Map<String, List<Family<?>>> rows =
+                families.collect(Collectors.groupingBy(MetricsTable::meaning, LinkedHashMap::new, Collectors.toList()));
+        StringBuilder table = new StringBuilder("| name | type | what |\n| --- | --- | --- |\n");
+        String labelsAbove = "";
+        for (List<Family<?>> row : rows.values()) {
+            Family<?> first = row.get(0);
+            String labels = labels(first);
+            table.append("| %s | %s | %s%s |\n"
+                    .formatted(
+                            row.stream().map(each -> "`" + each.name() + "`").collect(Collectors.joining(", ")),
+                            first.type().name().toLowerCase(Locale.ROOT),
+                            first.help(),
+                            labels.isEmpty()
+                                    ? ""
+                                    : " Labels: " + (labels.equals(labelsAbove) ? "as above" : labels) + "."));
+            labelsAbove = labels;
+        }
+        return table.toString();
+    }
+
+    /** The text above the table says how the OOM counts differ. */
+    private static String meaning(Family<?> family) {
+        String help = family.name().contains("_oom_") ? "" : family.help();
+        return (family.name() + help).replaceAll("container|pod(_unattributed)?|slice", "") + labels(family);
+    }
+
+    private static String labels(Family<?> family) {
+        if (family.labels().isEmpty()) {
+            return family.texts().stream().map(text -> "`" + text.label() + "`").collect(Collectors.joining(", "));
+        }
+        return IntStream.range(0, family.labels().size())
+                .mapToObj(i -> "`" + family.labels().get(i) + "`="
+                        + family.points().stream()
+                                .map(point -> point.labelValues().get(i))
+                                .distinct()
+                                .collect(Collectors.joining(", ")))
+                .collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,75 @@
+package io.kubepods.agent.view;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.agent.Sources;
+import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.exposition.Format;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.ServedCounters;
+import io.kubepods.report.ContainerOrder;
+import io.kubepods.report.PodReport;
+import io.kubepods.sampler.Reports;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The four pods with which the demo begins, at its first scrape. */
+class DemoTourTest {
+    private static Sources demo;
+
+    @BeforeAll
+    static void start() throws IOException {
+        demo = new Sources(Fixtures.demoConfig(), () -> 0);
+    }
+
+    @AfterAll
+    static void stop() {
+        demo.close();
+    }
+
+    @Test
+    void threeHaveAnAlert() throws IOException {
+        assertEquals(
+                List.of("node_cpu_contention indexer", "oom basket", "throttled suggest"),
+                Exposition.of(ServedCounters.read(new NodeMetrics(demo.sampler()), Format.TEXT), "kubepods_alert")
+                        .stream()
+                        .filter(each -> each.label("namespace").matches("web|ml"))
+                        .map(each -> each.label("alert") + " " + each.label("workload"))
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void aContainerThatDoesNotCatchUpComesBeforeEachDelay() {
+        Set<String> names = Set.of("cart", "feed", "suggest", "auth", "frontend", "gateway");
+        assertEquals(
+                List.of(
+                        "cart: always at its limit",
+                        "feed: always waits for others",
+                        "suggest: 620 ms by its limit",
+                        "frontend: 400 ms by others",
+                        "auth: 54 ms by its limit",
+                        "gateway: "),
+                ContainerOrder.DELAY.sort(new Reports(demo.sampler()).node().containers()).stream()
+                        .filter(row -> names.contains(row.container()))
+                        .map(row -> row.container() + ": " + ContainerTable.delay(row.cpu()))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"search, k", "frontend, s", "cart, endless"})
+    void aPodsPageBeginsWithItsDelayedContainer(String name, String bar) {
+        PodReport pod = PodSearch.explain(demo.sampler(), name);
+
+        assertEquals(name, Chart.of(pod).get(0).container());
+        assertEquals(bar, requireNonNull(DelayChart.of(pod, name)).bars().get(0).cssClass());
+    }
+}

@@ -1,0 +1,94 @@
+package io.kubepods.dashboards;
+
+import static io.kubepods.dashboards.GrafanaJson.object;
+
+import io.kubepods.diagnosis.Alert;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The table of the open alerts. It joins the agents' series as workloads.rules.yaml does, so it needs no rules. */
+final class AlertsByWorkload {
+    private static final String ROW = "@workload, container, alert, limit";
+    private static final String CRITICAL = "alert=~\"oom_loop|node_oom\"";
+    private static final String WARNING = "alert!~\"oom_loop|node_oom|node_oom_victim\"";
+
+    private static final String WITHOUT_ALERTS =
+            "(kubepods_agent_build_info{@} unless on (@node) kubepods_agent_dropped_total{@, list=\"alert_series\"}) or ("
+                    + Problems.UNDIAGNOSED_NODES + ")";
+
+    /** An empty table must mean that all is well. */
+    private static final String UNKNOWN = String.join(
+            " or ",
+            unknown("Agent down", Problems.AGENTS_DOWN),
+            unknown("Agent without alerts", WITHOUT_ALERTS),
+            unknown("No data", "absent(kubepods_agent_build_info{@})"));
+
+    /** A loop replaces the warning about its single kills. */
+    private static final String RANK = "topk(50, 30 * %s or (20 * %s unless on (%s) %s)) or %s"
+            .formatted(
+                    rows(CRITICAL, "5m"),
+                    rows(WARNING, "30m"),
+                    ROW,
+                    Table.withLabel(open("kubepods_alert", "alert=\"oom_loop\"", "5m"), "alert", "oom"),
+                    UNKNOWN);
+
+    static final Table TABLE = Table.of(
+                    "Open alerts",
+                    "One row for each workload, container and alert, at most 50. Like its alert, a warning stays for 30 minutes after a fix."
+                            + " For NodeCpuContention and NodeMemoryStall, the workload is the one that makes others wait.",
+                    Problems.severity(RANK),
+                    Column.CLUSTER,
+                    Column.NAMESPACE,
+                    Column.WORKLOAD,
+                    Column.CONTAINER,
+                    Column.label("Alert", "alert", 200).mapped(names()),
+                    Column.value(
+                                    "Delay",
+                                    Unit.SECONDS,
+                                    "max by (" + ROW + ") (" + open("kubepods_alert", "alert=\"throttled\"", "30m")
+                                            + ")")
+                            .mapped(object("type", "value", "options", object("0", object("text", "at limit"))))
+                            .with("custom.width", 80),
+                    Column.label("Limit", "limit", 80),
+                    Column.sentence("Recommended", "advice")
+                            .mapped(
+                                    Column.replace("^true/(.+)/(.+)$", "Look for a leak, then $1: $2"),
+                                    Column.replace("^/(.+)/(.+)$", "$1: $2"),
+                                    Column.replace("^.*/.*$", "Run kubectl kubepods explain."),
+                                    Column.replace("^(.+)$", "Look at node $1.")))
+            .ifEmpty("No alert is open.");
+
+    private AlertsByWorkload() {}
+
+    private static String open(String metric, String matchers, String range) {
+        return "last_over_time(%s{@, muted_by=\"\", %s}[%s])".formatted(metric, matchers, range);
+    }
+
+    /** The label advice has the recommendation of the worst replica. For an alert without a workload, it has the node. */
+    private static String rows(String alerts, String range) {
+        String ofWorkloads = alerts + ", workload!=\"\"";
+        String worst = "topk by (%s) (1, %s or %s)"
+                .formatted(
+                        ROW,
+                        open("kubepods_alert_recommended_bytes", ofWorkloads, range),
+                        open("kubepods_alert", ofWorkloads, range));
+        String workloads =
+                "label_join(group by (%s, leak, setting, recommended) (%s), \"advice\", \"/\", \"leak\", \"setting\", \"recommended\")"
+                        .formatted(ROW, worst);
+        String nodes = "label_join(group by (@node, alert) (%s), \"advice\", \"\", \"instance\")"
+                .formatted(open("kubepods_alert", alerts + ", workload=\"\"", range));
+        return "group without (leak, setting, recommended, instance) (" + workloads + " or " + nodes + ")";
+    }
+
+    private static String unknown(String text, String condition) {
+        return Table.withLabel("40 * group by (cluster) (" + condition + ")", "alert", text);
+    }
+
+    private static Object names() {
+        Map<String, Object> texts = object();
+        Stream.of(Alert.values())
+                .forEach(each ->
+                        texts.put(each.label(), object("text", each.ruleName().replace("Kubepods", ""))));
+        return object("type", "value", "options", texts);
+    }
+}

@@ -1,0 +1,339 @@
+# Alerts for any store that speaks PromQL, one for each workload and container. README.md describes each.
+# The agent decides when a problem deserves a message, and exports kubepods_alert for that long.
+# Generated from AlertTable.java by ./mvnw test -pl dashboards -am -Dgolden.update
+groups:
+- name: kubepods-exporter.workloads
+  rules:
+  - alert: KubepodsOom
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by, alert,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert=~"oom|oom_loop", exported_namespace=""}[30m]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert=~"oom|oom_loop", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning, alert: oom}
+    annotations:
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ if eq $labels.problem "killed" }} probably{{ end }} ran out of memory.'
+      description: >-
+        {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
+        {{- else }}The kernel killed a process at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
+        {{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{ end }}
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsOomLoop
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
+      )
+    labels: {severity: critical}
+    annotations:
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} keeps running out of memory.'
+      description: >-
+        It was killed at least three times at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
+        {{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{ end }}
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsPodEvicted
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        last_over_time(kubepods_alert{alert="evicted", muted_by="", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning}
+    annotations:
+      summary: 'A kubelet has evicted a pod of {{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}.'
+      description: >-
+        {{ if eq $labels.resource "ephemeral-storage" }}It exceeded a storage limit, or the node was short of disk space.
+        {{- else if eq $labels.resource "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{ end }}
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsPodDown
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by, problem,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        last_over_time(kubepods_alert{alert="pod_down", muted_by="", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} is down, or keeps failing.'
+      description: >-
+        Other replicas may still work.
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
+
+  - alert: KubepodsRestartsWhileThrottled
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        last_over_time(kubepods_alert{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} keeps restarting while it is throttled.'
+      description: >-
+        It was terminated {{ $value }} times. Its CPU limit probably makes a probe fail.
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsThrottledTooLong
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by, problem,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning}
+    annotations:
+      summary: 'A CPU limit keeps delaying the work of {{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}.'
+      description: >-
+        Container {{ $labels.container }} waits for a CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}
+        {{- if gt $value 0.0 }}, up to about {{ $value | humanizeDuration }} at a time{{ else }} all the time{{ end }}.
+        Raise the limit, or accept the delay if no client waits.
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+
+  - alert: KubepodsCpuContention
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        last_over_time(kubepods_alert{alert="cpu_contention", muted_by="", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} keeps waiting for the CPUs of its node.'
+      description: >-
+        {{ if eq $labels.problem "cpu_stolen" }}The hypervisor takes them away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsReclaiming
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="reclaiming", muted_by="", exported_namespace=""}[30m]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert="reclaiming", muted_by="", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} is slowed down by a memory limit.'
+      description: >-
+        It rereads its files or waits for memory at a limit{{ with $labels.limit }} of {{ . }}{{ end }}.
+        {{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{ end }}
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsMemoryGrows
+    expr: |
+      min without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        last_over_time(kubepods_alert{alert="memory_grows", muted_by="", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning}
+    annotations:
+      summary: 'The memory of container {{ $labels.container }} of {{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} grows steadily.'
+      description: >-
+        At this rate, it reaches a limit in {{ $value | humanizeDuration }}. Look for a leak. A higher limit only delays the kill.
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsMemoryNearLimit
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} is close to a memory limit.'
+      description: >-
+        Its working set stays near the limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
+        {{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{ end }}
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsProblem
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        last_over_time(kubepods_alert{alert="problem", muted_by="", exported_namespace=""}[30m])
+      )
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} has the problem {{ $labels.problem }}.'
+      description: >-
+        The runbook says what that means.
+        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+
+  - alert: KubepodsNodeOom
+    expr: last_over_time(kubepods_alert{alert="node_oom"}[5m])
+    labels: {severity: critical}
+    annotations:
+      summary: 'Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits.'
+      description: >-
+        All pods together, or the node itself, had no memory left ({{ $labels.cause }}).
+        {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
+        Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
+
+  - alert: KubepodsNodeNearEviction
+    expr: last_over_time(kubepods_alert{alert="node_near_eviction"}[5m])
+    labels: {severity: warning}
+    annotations:
+      summary: 'The kubelet of {{ or $labels.node $labels.instance }} will soon evict pods, because memory is short.'
+      description: >-
+        Less than 3 % of the node's memory is left before it does.
+        Run: kubectl kubepods top -A --node {{ or $labels.node $labels.instance }} --sort-by eviction
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeneareviction
+
+  - alert: KubepodsOomInUnknownPod
+    expr: last_over_time(kubepods_alert{alert="oom_in_unknown_pod"}[5m])
+    labels: {severity: warning}
+    annotations:
+      summary: 'An unknown pod on {{ or $labels.node $labels.instance }} ran out of memory.'
+      description: >-
+        The pod ended before the agent could read it, or the API server does not know it.
+        Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
+
+  - alert: KubepodsAgentImpaired
+    expr: last_over_time(kubepods_alert{alert="agent_impaired"}[5m])
+    labels: {severity: warning}
+    annotations:
+      summary: 'The agent of {{ or $labels.node $labels.instance }} is impaired ({{ $labels.problem }}).'
+      description: >-
+        It may miss problems or OOM kills. The runbook and the agent's log say what to do.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentimpaired
+
+  # A job that finds its targets by annotation has any name, but copies the labels of the Service or the pod.
+  - alert: KubepodsAgentDown
+    expr: |
+      up{job=~"(.*/)?kubepods-exporter"} == 0
+      or up{app_kubernetes_io_name="kubepods-exporter"} == 0
+      or up{app_kubernetes_io_part_of="kubepods-exporter"} == 0
+      or up{kubepods_exporter_agent="true"} == 0
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: 'The agent of {{ or $labels.node $labels.instance }} cannot be scraped.'
+      description: >-
+        Its node has no other alerts until it is back.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentdown
+
+  # Needs kube-state-metrics. A pod without an address is no target, so it has no series of up.
+  - alert: KubepodsAgentMissing
+    expr: |
+      group by (cluster, namespace, node) (kube_pod_info{created_by_kind="DaemonSet", created_by_name=~".*kubepods-exporter.*", pod_ip=""})
+      or group by (cluster, namespace) (
+        kube_daemonset_status_desired_number_scheduled{daemonset=~".*kubepods-exporter.*"} > kube_daemonset_status_current_number_scheduled
+      )
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.node }}Node {{ . }}{{ else }}A node{{ end }} has no running agent.'
+      description: >-
+        The agent's pod has no address, or was not created. Read the Events in the namespace {{ $labels.namespace }}.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentmissing
+
+  # Each agent that knows kubepods_alert has this counter, in every profile.
+  - alert: KubepodsAgentWithoutAlerts
+    expr: |
+      count by (cluster, namespace, job) (
+        (kubepods_agent_build_info unless on (cluster, job, instance) kubepods_agent_dropped_total{list="alert_series"})
+        or kubepods_agent_alerts_disabled
+      )
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ if eq $value 1.0 }}One node gets{{ else }}{{ $value }} nodes get{{ end }} no alerts, because the agent does not serve kubepods_alert.'
+      description: >-
+        Its image is older than these rules, or it runs with --metrics.disable=problems. Upgrade it to an image with a new tag, or remove that flag.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentwithoutalerts
+
+  - alert: KubepodsLabelsOverridden
+    expr: group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=""} or kubepods_alert{exported_namespace!=""})
+    labels: {severity: warning}
+    annotations:
+      summary: 'The alerts about pods are off, because the scrape of the job {{ $labels.job }} replaces their namespace.'
+      description: >-
+        Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
+
+# Some hosted services allow only 20 rules in a group.
+- name: kubepods-exporter.workloads.neighbours
+  rules:
+  - alert: KubepodsNodeCpuContention
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
+        or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
+      )
+      or last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload=""}[30m])
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the CPUs of {{ or $labels.node $labels.instance "its nodes" }}.'
+      description: >-
+        {{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }}
+        {{- if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind }} {{ $labels.culprit }} uses far more CPU than it requests.
+        If its work can wait, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "limits.cpu: %.0fm" $value }}{{ else }}a lower CPU limit{{ end }}{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
+        and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods.
+        {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time. Limit it, for example with CPUQuota of systemd.
+        {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they use, or none. Set their requests.cpu higher.
+        {{- else }} The node is too full. Move pods to other nodes, or raise requests.cpu of the waiting pods.{{ end }}
+        {{ if $labels.workload }}Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+
+  - alert: KubepodsNodeMemoryStall
+    expr: |
+      max without (
+        pod, instance, node, setting, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", exported_namespace="", workload!=""}[30m]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload!=""}[30m])
+      )
+      or last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload=""}[30m])
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the memory of {{ or $labels.node $labels.instance "its nodes" }}.'
+      description: >-
+        {{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }}
+        {{- if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit }} holds far more memory than it requests. Look for a leak.
+        If it needs that much, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "requests.memory: %.0fMi" $value }}{{ else }}a higher request{{ end }}{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
+        so that it gets a node with enough room.
+        {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
+        {{- else }} The node is too full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
+        {{ if $labels.workload }}Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall

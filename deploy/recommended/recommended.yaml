@@ -1,0 +1,883 @@
+# Rendered from ../chart with recommended.yaml by deploy/checks/chart --update.
+---
+# Source: kubepods-exporter/templates/namespace.yaml
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: kubepods-exporter
+  labels:
+    pod-security.kubernetes.io/audit: privileged
+    pod-security.kubernetes.io/enforce: privileged
+    pod-security.kubernetes.io/warn: privileged
+---
+# Source: kubepods-exporter/templates/resourcequota.yaml
+# GKE admits a critical pod outside kube-system only if a quota covers its priority class.
+apiVersion: v1
+kind: ResourceQuota
+metadata:
+  name: kubepods-exporter
+  namespace: kubepods-exporter
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+spec:
+  hard:
+    pods: "10000"
+  scopeSelector:
+    matchExpressions:
+      - scopeName: PriorityClass
+        operator: In
+        values: [system-node-critical]
+---
+# Source: kubepods-exporter/templates/rbac.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: kubepods-exporter
+  namespace: kubepods-exporter
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+automountServiceAccountToken: false # the DaemonSet asks for it
+---
+# Source: kubepods-exporter/templates/plugin.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+  name: kubepods-exporter-plugin
+rules:
+  - {apiGroups: [""], resources: [pods, nodes, namespaces, events, limitranges, services, persistentvolumeclaims, persistentvolumes], verbs: [list]}
+  - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list]}
+  - {apiGroups: [apps], resources: [deployments, replicasets, statefulsets, daemonsets, controllerrevisions], verbs: [list]}
+  - {apiGroups: [batch], resources: [jobs, cronjobs], verbs: [list]}
+  - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list]}
+  - {apiGroups: [autoscaling.k8s.io], resources: [verticalpodautoscalers], verbs: [list]}
+  - {apiGroups: [keda.sh], resources: [scaledobjects], verbs: [list]}
+---
+# Source: kubepods-exporter/templates/rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: kubepods-exporter
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+rules:
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get]
+---
+# Source: kubepods-exporter/templates/rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: kubepods-exporter
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: kubepods-exporter
+subjects:
+  - kind: ServiceAccount
+    name: kubepods-exporter
+    namespace: kubepods-exporter
+---
+# Source: kubepods-exporter/templates/plugin.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+  name: kubepods-exporter-plugin
+  namespace: kubepods-exporter
+rules:
+  - {apiGroups: [""], resources: [pods], verbs: [list]}
+  # A WebSocket needs get, and since Kubernetes 1.35 also create.
+  - {apiGroups: [""], resources: [pods/portforward], verbs: [get, create]}
+---
+# Source: kubepods-exporter/templates/service.yaml
+# The agent of the node that asks; for explain and helm test. Prometheus scrapes pods.
+apiVersion: v1
+kind: Service
+metadata:
+  name: kubepods-exporter
+  namespace: kubepods-exporter
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+spec:
+  internalTrafficPolicy: Local
+  selector:
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/instance: kubepods-exporter
+  ports:
+    - name: metrics
+      port: 10990
+      targetPort: metrics
+---
+# Source: kubepods-exporter/templates/daemonset.yaml
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: kubepods-exporter
+  namespace: kubepods-exporter
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: kubepods-exporter
+      app.kubernetes.io/instance: kubepods-exporter
+  revisionHistoryLimit: 10
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 10%
+      maxSurge: 0 # two agents must not write one state file
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: kubepods-exporter
+        app.kubernetes.io/instance: kubepods-exporter
+        app.kubernetes.io/version: 0.1.0-SNAPSHOT
+        kubepods-exporter/agent: "true"
+      annotations:
+        kubectl.kubernetes.io/default-container: exporter
+    spec:
+      serviceAccountName: kubepods-exporter
+      automountServiceAccountToken: true
+      enableServiceLinks: false
+      hostPID: true
+      priorityClassName: system-node-critical
+      terminationGracePeriodSeconds: 15
+      nodeSelector:
+        kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+            - matchExpressions:
+              - key: eks.amazonaws.com/compute-type
+                operator: NotIn
+                values:
+                - fargate
+              - key: type
+                operator: NotIn
+                values:
+                - virtual-kubelet
+      tolerations:
+        - operator: Exists
+      containers:
+        - name: exporter
+          image: kubepods-exporter:0.1.0-SNAPSHOT
+          imagePullPolicy: IfNotPresent
+          args:
+            - --state.file=/var/lib/kubepods-exporter/state.json
+            - --metrics.profile=lean
+            - --web.private-reports
+          env:
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            # Flags that a top or explain in this container needs too.
+            - name: KUBEPODS_PATH_CGROUPFS
+              value: /host/sys/fs/cgroup
+          ports:
+            - name: metrics
+              containerPort: 10990
+          livenessProbe:
+            httpGet: {path: /healthz, port: metrics, scheme: HTTP}
+            periodSeconds: 20
+            timeoutSeconds: 5
+            failureThreshold: 3
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics, scheme: HTTP}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          startupProbe:
+            httpGet: {path: /healthz, port: metrics, scheme: HTTP}
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 60
+          resources:
+            limits:
+              memory: 384Mi
+            requests:
+              cpu: 50m
+              memory: 176Mi
+          securityContext:
+            privileged: true
+            readOnlyRootFilesystem: true
+            runAsUser: 0
+          volumeMounts:
+            # Without mount propagation: cgroup v2 is one mount, and has none below it.
+            - name: cgroupfs
+              mountPath: /host/sys/fs/cgroup
+              readOnly: true
+            - name: state
+              mountPath: /var/lib/kubepods-exporter
+      volumes:
+        - name: cgroupfs
+          hostPath:
+            path: /sys/fs/cgroup
+            type: Directory
+        - name: state
+          hostPath:
+            path: /var/lib/kubepods-exporter
+            type: DirectoryOrCreate
+---
+# Source: kubepods-exporter/templates/monitors.yaml
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: kubepods-exporter
+  namespace: kubepods-exporter
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: kubepods-exporter
+      app.kubernetes.io/instance: kubepods-exporter
+  podMetricsEndpoints:
+    # honorLabels: the labels namespace, pod and container name the pods that are measured, not the agent's own. Without the labeldrop, series
+    # of slices and the node would have the agent's pod. They keep its namespace, because Alertmanager routes alerts by it. instance is the
+    # node, as in the dashboards; the rules find the agent by its job.
+    - honorLabels: true
+      interval: 15s
+      path: /metrics
+      port: metrics
+      relabelings:
+      - action: labeldrop
+        regex: pod|container|endpoint
+      - action: replace
+        sourceLabels:
+        - __meta_kubernetes_pod_node_name
+        targetLabel: instance
+      - action: replace
+        replacement: kubepods-exporter
+        targetLabel: job
+      scheme: http
+---
+# Source: kubepods-exporter/templates/prometheusrule.yaml
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: kubepods-exporter
+  namespace: kubepods-exporter
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: kubepods-exporter
+    app.kubernetes.io/name: kubepods-exporter
+    app.kubernetes.io/part-of: kubepods-exporter
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
+spec:
+  groups:
+    - name: kubepods-exporter.workloads
+      rules:
+      - alert: KubepodsOom
+        annotations:
+          description: '{{ if eq $labels.cause "unknown" }}The agent does not know which
+            limit was hit. {{- else }}The kernel killed a process at a memory limit{{
+            with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
+            {{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf
+            "%.0f" $value }}Mi.{{ end }} Run: kubectl kubepods explain {{ print $labels.workload_kind
+            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n
+            {{ $labels.namespace }} --since 1d'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
+            $labels.problem }}
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ if eq $labels.problem
+            "killed" }} probably{{ end }} ran out of memory.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by, alert,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            ceil(last_over_time(kubepods_alert_recommended_bytes{alert=~"oom|oom_loop", exported_namespace=""}[30m]) / 2^20)
+            or 0 * last_over_time(kubepods_alert{alert=~"oom|oom_loop", exported_namespace=""}[30m])
+          )
+        labels:
+          alert: oom
+          severity: warning
+      - alert: KubepodsOomLoop
+        annotations:
+          description: 'It was killed at least three times at a memory limit{{ with $labels.limit
+            }} of {{ . }}{{ end }} ({{ $labels.cause }}). {{- if gt $value 0.0 }} Unless
+            it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{ end }} Run:
+            kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace
+            }} --since 1d'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
+            $labels.problem }}
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }} keeps running out of memory.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            ceil(last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m]) / 2^20)
+            or 0 * last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
+          )
+        labels:
+          severity: critical
+      - alert: KubepodsPodEvicted
+        annotations:
+          description: '{{ if eq $labels.resource "ephemeral-storage" }}It exceeded a
+            storage limit, or the node was short of disk space. {{- else if eq $labels.resource
+            "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{
+            end }} Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace
+            }} --since 1d'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
+            $labels.problem }}
+          summary: A kubelet has evicted a pod of {{ $labels.workload_kind }} {{ $labels.namespace
+            }}/{{ $labels.workload }}.
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            last_over_time(kubepods_alert{alert="evicted", muted_by="", exported_namespace=""}[30m])
+          )
+        labels:
+          severity: warning
+      - alert: KubepodsPodDown
+        annotations:
+          description: 'Other replicas may still work. Run: kubectl kubepods explain {{
+            print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }} -n {{ $labels.namespace }} --since 1d'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }} is down, or keeps failing.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by, problem,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            last_over_time(kubepods_alert{alert="pod_down", muted_by="", exported_namespace=""}[30m])
+          )
+        labels:
+          severity: warning
+      - alert: KubepodsRestartsWhileThrottled
+        annotations:
+          description: 'It was terminated {{ $value }} times. Its CPU limit probably makes
+            a probe fail. Run: kubectl kubepods explain {{ print $labels.workload_kind
+            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n
+            {{ $labels.namespace }} --since 1d'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
+            $labels.problem }}
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }} keeps restarting while it
+            is throttled.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            last_over_time(kubepods_alert{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m])
+          )
+        labels:
+          severity: warning
+      - alert: KubepodsThrottledTooLong
+        annotations:
+          description: 'Container {{ $labels.container }} waits for a CPU limit{{ with
+            $labels.limit }} of {{ . }}{{ end }} {{- if gt $value 0.0 }}, up to about
+            {{ $value | humanizeDuration }} at a time{{ else }} all the time{{ end }}.
+            Raise the limit, or accept the delay if no client waits. Run: kubectl kubepods
+            explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+          summary: A CPU limit keeps delaying the work of {{ $labels.workload_kind }}
+            {{ $labels.namespace }}/{{ $labels.workload }}.
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by, problem,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""}[30m])
+          )
+        labels:
+          severity: warning
+      - alert: KubepodsCpuContention
+        annotations:
+          description: '{{ if eq $labels.problem "cpu_stolen" }}The hypervisor takes them
+            away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}
+            Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace
+            }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
+            $labels.problem }}
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }} keeps waiting for the CPUs
+            of its node.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            last_over_time(kubepods_alert{alert="cpu_contention", muted_by="", exported_namespace=""}[30m])
+          )
+        labels:
+          severity: warning
+      - alert: KubepodsReclaiming
+        annotations:
+          description: 'It rereads its files or waits for memory at a limit{{ with $labels.limit
+            }} of {{ . }}{{ end }}. {{- if gt $value 0.0 }} Unless it has a leak, raise
+            the limit to {{ printf "%.0f" $value }}Mi.{{ end }} Run: kubectl kubepods
+            explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
+            $labels.problem }}
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }} is slowed down by a memory
+            limit.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            ceil(last_over_time(kubepods_alert_recommended_bytes{alert="reclaiming", muted_by="", exported_namespace=""}[30m]) / 2^20)
+            or 0 * last_over_time(kubepods_alert{alert="reclaiming", muted_by="", exported_namespace=""}[30m])
+          )
+        labels:
+          severity: warning
+      - alert: KubepodsMemoryGrows
+        annotations:
+          description: 'At this rate, it reaches a limit in {{ $value | humanizeDuration
+            }}. Look for a leak. A higher limit only delays the kill. Run: kubectl kubepods
+            explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
+            $labels.problem }}
+          summary: The memory of container {{ $labels.container }} of {{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }} grows steadily.
+        expr: |
+          min without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            last_over_time(kubepods_alert{alert="memory_grows", muted_by="", exported_namespace=""}[30m])
+          )
+        labels:
+          severity: warning
+      - alert: KubepodsMemoryNearLimit
+        annotations:
+          description: 'Its working set stays near the limit{{ with $labels.limit }} of
+            {{ . }}{{ end }}, and the kernel can free hardly any of it. {{- if gt $value
+            0.0 }} Unless it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{
+            end }} Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace
+            }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
+            $labels.problem }}
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }} is close to a memory limit.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            ceil(last_over_time(kubepods_alert_recommended_bytes{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m]) / 2^20)
+            or 0 * last_over_time(kubepods_alert{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m])
+          )
+        labels:
+          severity: warning
+      - alert: KubepodsProblem
+        annotations:
+          description: 'The runbook says what that means. Run: kubectl kubepods explain
+            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }} -n {{ $labels.namespace }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
+            $labels.problem }}
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }} has the problem {{ $labels.problem
+            }}.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            last_over_time(kubepods_alert{alert="problem", muted_by="", exported_namespace=""}[30m])
+          )
+        labels:
+          severity: warning
+      - alert: KubepodsNodeOom
+        annotations:
+          description: 'All pods together, or the node itself, had no memory left ({{
+            $labels.cause }}). {{- with $labels.culprit }} The likely cause is {{ . }}.{{
+            end }} Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance
+            }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
+          summary: Node {{ or $labels.node $labels.instance }} killed processes of pods
+            that were within their limits.
+        expr: last_over_time(kubepods_alert{alert="node_oom"}[5m])
+        labels:
+          severity: critical
+      - alert: KubepodsNodeNearEviction
+        annotations:
+          description: 'Less than 3 % of the node''s memory is left before it does. Run:
+            kubectl kubepods top -A --node {{ or $labels.node $labels.instance }} --sort-by
+            eviction'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeneareviction
+          summary: The kubelet of {{ or $labels.node $labels.instance }} will soon evict
+            pods, because memory is short.
+        expr: last_over_time(kubepods_alert{alert="node_near_eviction"}[5m])
+        labels:
+          severity: warning
+      - alert: KubepodsOomInUnknownPod
+        annotations:
+          description: 'The pod ended before the agent could read it, or the API server
+            does not know it. Run: kubectl kubepods incidents -A --node {{ or $labels.node
+            $labels.instance }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
+          summary: An unknown pod on {{ or $labels.node $labels.instance }} ran out of
+            memory.
+        expr: last_over_time(kubepods_alert{alert="oom_in_unknown_pod"}[5m])
+        labels:
+          severity: warning
+      - alert: KubepodsAgentImpaired
+        annotations:
+          description: It may miss problems or OOM kills. The runbook and the agent's
+            log say what to do.
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentimpaired
+          summary: The agent of {{ or $labels.node $labels.instance }} is impaired ({{
+            $labels.problem }}).
+        expr: last_over_time(kubepods_alert{alert="agent_impaired"}[5m])
+        labels:
+          severity: warning
+      - alert: KubepodsAgentDown
+        annotations:
+          description: Its node has no other alerts until it is back.
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentdown
+          summary: The agent of {{ or $labels.node $labels.instance }} cannot be scraped.
+        expr: |
+          up{job=~"(.*/)?kubepods-exporter"} == 0
+          or up{app_kubernetes_io_name="kubepods-exporter"} == 0
+          or up{app_kubernetes_io_part_of="kubepods-exporter"} == 0
+          or up{kubepods_exporter_agent="true"} == 0
+        for: 10m
+        labels:
+          severity: warning
+      - alert: KubepodsAgentMissing
+        annotations:
+          description: The agent's pod has no address, or was not created. Read the Events
+            in the namespace {{ $labels.namespace }}.
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentmissing
+          summary: '{{ with $labels.node }}Node {{ . }}{{ else }}A node{{ end }} has no
+            running agent.'
+        expr: |
+          group by (cluster, namespace, node) (kube_pod_info{created_by_kind="DaemonSet", created_by_name=~".*kubepods-exporter.*", pod_ip=""})
+          or group by (cluster, namespace) (
+            kube_daemonset_status_desired_number_scheduled{daemonset=~".*kubepods-exporter.*"} > kube_daemonset_status_current_number_scheduled
+          )
+        for: 15m
+        labels:
+          severity: warning
+      - alert: KubepodsAgentWithoutAlerts
+        annotations:
+          description: Its image is older than these rules, or it runs with --metrics.disable=problems.
+            Upgrade it to an image with a new tag, or remove that flag.
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentwithoutalerts
+          summary: '{{ if eq $value 1.0 }}One node gets{{ else }}{{ $value }} nodes get{{
+            end }} no alerts, because the agent does not serve kubepods_alert.'
+        expr: |
+          count by (cluster, namespace, job) (
+            (kubepods_agent_build_info unless on (cluster, job, instance) kubepods_agent_dropped_total{list="alert_series"})
+            or kubepods_agent_alerts_disabled
+          )
+        for: 10m
+        labels:
+          severity: warning
+      - alert: KubepodsLabelsOverridden
+        annotations:
+          description: Set honor_labels. On OpenShift, use the platform's monitoring instead
+            of that for user workloads.
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
+          summary: The alerts about pods are off, because the scrape of the job {{ $labels.job
+            }} replaces their namespace.
+        expr: group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=""}
+          or kubepods_alert{exported_namespace!=""})
+        labels:
+          severity: warning
+    - name: kubepods-exporter.workloads.neighbours
+      rules:
+      - alert: KubepodsNodeCpuContention
+        annotations:
+          description: '{{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value
+            1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }} {{-
+            if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind
+            }} {{ $labels.culprit }} uses far more CPU than it requests. If its work can
+            wait, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else
+            }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "limits.cpu: %.0fm"
+            $value }}{{ else }}a lower CPU limit{{ end }}{{ end }}{{ with $labels.container
+            }} for its container {{ . }}{{ end }}, and add the annotation kubepods-exporter/accept:
+            throttled. Otherwise raise requests.cpu of the waiting pods. {{- else if eq
+            $labels.cause "system_service" }} At those moments, this system service uses
+            much of the CPU time. Limit it, for example with CPUQuota of systemd. {{-
+            else if eq $labels.cause "low_requests" }} Some waiting pods request less
+            CPU than they use, or none. Set their requests.cpu higher. {{- else }} The
+            node is too full. Move pods to other nodes, or raise requests.cpu of the waiting
+            pods.{{ end }} {{ if $labels.workload }}Run: kubectl kubepods explain {{ print
+            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }} -n {{ $labels.namespace }} {{- else }}Run: kubectl kubepods explain
+            node/{{ or $labels.node $labels.instance }}{{ end }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+          summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep
+            waiting{{ end }} for the CPUs of {{ or $labels.node $labels.instance "its
+            nodes" }}.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
+            or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
+          )
+          or last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload=""}[30m])
+        labels:
+          severity: warning
+      - alert: KubepodsNodeMemoryStall
+        annotations:
+          description: '{{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value
+            1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }} {{-
+            if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit
+            }} holds far more memory than it requests. Look for a leak. If it needs that
+            much, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else
+            }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "requests.memory:
+            %.0fMi" $value }}{{ else }}a higher request{{ end }}{{ end }}{{ with $labels.container
+            }} for its container {{ . }}{{ end }}, so that it gets a node with enough
+            room. {{- else if eq $labels.cause "system_service" }} This system service
+            holds much of the memory. Limit it, or raise the kubelet''s systemReserved.
+            {{- else }} The node is too full. Move pods to other nodes, and raise requests.memory
+            to what the pods use.{{ end }} {{ if $labels.workload }}Run: kubectl kubepods
+            explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} {{- else }}Run:
+            kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end
+            }}'
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall
+          summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep
+            waiting{{ end }} for the memory of {{ or $labels.node $labels.instance "its
+            nodes" }}.'
+        expr: |
+          max without (
+            pod, instance, node, setting, recommended, leak, muted_by,
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+          ) (
+            ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", exported_namespace="", workload!=""}[30m]) / 2^20)
+            or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload!=""}[30m])
+          )
+          or last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload=""}[30m])
+        labels:
+          severity: warning
+    - interval: 1m
+      name: kubepods-exporter.recommendations
+      rules:
+      - expr: |
+          max by (cluster, namespace, workload_kind, workload, container) (
+            kubepods_container_cpu_recommended_request_cores
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info or kubepods_pod_recommendation_observed_seconds)
+          )
+        record: workload_container:kubepods_cpu_recommended_request_cores:max
+      - expr: |
+          max by (cluster, namespace, workload_kind, workload, container) (
+            kubepods_container_cpu_recommended_limit_cores
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info or kubepods_pod_recommendation_observed_seconds)
+          )
+        record: workload_container:kubepods_cpu_recommended_limit_cores:max
+      - expr: |
+          max by (cluster, namespace, workload_kind, workload, container) (
+            kubepods_container_memory_recommended_request_bytes
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info or kubepods_pod_recommendation_observed_seconds)
+          )
+        record: workload_container:kubepods_memory_recommended_request_bytes:max
+      - expr: |
+          max by (cluster, namespace, workload_kind, workload, container) (
+            kubepods_container_memory_recommended_limit_bytes
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info or kubepods_pod_recommendation_observed_seconds)
+          )
+        record: workload_container:kubepods_memory_recommended_limit_bytes:max
+      - expr: |
+          max by (cluster, namespace, workload_kind, workload, container, setting, reason) (
+            kubepods_container_recommendation_withheld
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_recommendation_observed_seconds)
+          )
+        record: workload_container:kubepods_recommendation_withheld:max
+      - expr: |
+          group by (cluster, namespace, workload_kind, workload, container) (
+            (workload_container:kubepods_memory_recommended_request_bytes:max or workload_container:kubepods_recommendation_withheld:max)
+            and on (cluster, namespace, workload_kind, workload) kubepods_pod_recommendation_observed_seconds > 0
+            or last_over_time(workload_container:kubepods_memory_recommended_request_bytes:max{workload_kind=~"CronJob|CronWorkflow|ScheduledSparkApplication|ScaledJob"}[8h])
+            and on (cluster, namespace, workload_kind, workload)
+              max_over_time(kubepods_pod_recommendation_observed_seconds{workload_kind=~"CronJob|CronWorkflow|ScheduledSparkApplication|ScaledJob"}[8h]) > 0
+          )
+        record: workload_container:kubepods_recommendation_observed:group
+      - expr: |
+          max by (cluster, namespace, workload_kind, workload) (
+            kubepods_pod_cpu_recommended_request_cores
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_recommendation_observed_seconds)
+          )
+        record: workload:kubepods_cpu_recommended_request_cores:max
+      - expr: |
+          max by (cluster, namespace, workload_kind, workload) (
+            kubepods_pod_memory_recommended_request_bytes
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              group by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_recommendation_observed_seconds)
+          )
+        record: workload:kubepods_memory_recommended_request_bytes:max
+      - expr: |
+          min by (cluster, namespace, workload_kind, workload, container) (
+            kubepods_container_cpu_limit_cores
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              max by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info)
+          )
+        record: workload_container:kubepods_cpu_limit_cores:min
+      - expr: |
+          min by (cluster, namespace, workload_kind, workload, container) (
+            kubepods_container_memory_limit_bytes
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              max by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info)
+          )
+        record: workload_container:kubepods_memory_limit_bytes:min
+      - expr: |
+          group by (cluster, namespace, workload_kind, workload, container) (
+            kubepods_container_memory_usage_bytes
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              max by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info)
+          )
+        record: workload_container:kubepods_running:group
+      - expr: |
+          sum by (cluster, namespace, workload_kind, workload) (
+            kubepods_pod_cpu_request_cores
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              max by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info)
+          )
+        record: workload:kubepods_cpu_request_cores:sum
+      - expr: |
+          sum by (cluster, namespace, workload_kind, workload) (
+            kubepods_pod_memory_request_bytes
+            * on (cluster, instance, namespace, pod) group_left (workload_kind, workload)
+              max by (cluster, instance, namespace, pod, workload_kind, workload) (kubepods_pod_info)
+          )
+        record: workload:kubepods_memory_request_bytes:sum
+      - expr: count by (cluster, namespace, workload_kind, workload) (max by (cluster,
+          instance, namespace, pod, workload_kind, workload) (kubepods_pod_info))
+        record: workload:kubepods_pods:count
+    - interval: 1h
+      name: kubepods-exporter.hours
+      rules:
+      - expr: max_over_time(workload_container:kubepods_cpu_recommended_request_cores:max[6h])
+        record: workload_container:kubepods_cpu_recommended_request_cores:max6h
+      - expr: max_over_time(workload_container:kubepods_cpu_recommended_limit_cores:max[6h])
+        record: workload_container:kubepods_cpu_recommended_limit_cores:max6h
+      - expr: max_over_time(workload_container:kubepods_memory_recommended_request_bytes:max[6h])
+        record: workload_container:kubepods_memory_recommended_request_bytes:max6h
+      - expr: max_over_time(workload_container:kubepods_memory_recommended_limit_bytes:max[6h])
+        record: workload_container:kubepods_memory_recommended_limit_bytes:max6h
+      - expr: max_over_time(workload_container:kubepods_recommendation_withheld:max[6h])
+        record: workload_container:kubepods_recommendation_withheld:max6h
+      - expr: max_over_time(workload:kubepods_cpu_recommended_request_cores:max[6h])
+        record: workload:kubepods_cpu_recommended_request_cores:max6h
+      - expr: max_over_time(workload:kubepods_memory_recommended_request_bytes:max[6h])
+        record: workload:kubepods_memory_recommended_request_bytes:max6h
+      - expr: 600 * clamp_max(count_over_time(workload_container:kubepods_recommendation_observed:group[1h:10m]),
+          6)
+        record: workload_container:kubepods_recommendation_observed_seconds:sum1h
+      - expr: |
+          min_over_time((
+            timestamp(workload_container:kubepods_memory_recommended_request_bytes:max)
+            or timestamp(workload_container:kubepods_cpu_recommended_request_cores:max)
+          )[1h:10m])
+        record: workload_container:kubepods_recommendation_timestamp_seconds:min1h
+      - expr: |
+          last_over_time(workload_container:kubepods_cpu_limit_cores:min[2h])
+          or Inf * last_over_time(workload_container:kubepods_running:group[2h])
+        record: workload_container:kubepods_cpu_limit_cores:last2h
+      - expr: |
+          last_over_time(workload_container:kubepods_memory_limit_bytes:min[2h])
+          or Inf * last_over_time(workload_container:kubepods_running:group[2h])
+        record: workload_container:kubepods_memory_limit_bytes:last2h
+      - expr: last_over_time(workload:kubepods_cpu_request_cores:sum[2h]) / last_over_time(workload:kubepods_pods:count[2h])
+        record: workload:kubepods_cpu_request_cores_per_pod:last2h
+      - expr: last_over_time(workload:kubepods_memory_request_bytes:sum[2h]) / last_over_time(workload:kubepods_pods:count[2h])
+        record: workload:kubepods_memory_request_bytes_per_pod:last2h
+      - expr: max_over_time(kubepods_agent_kmsg_up[2h])
+        record: instance:kubepods_agent_kmsg_up:max2h
+    - interval: 1m
+      name: kubepods-exporter.overview
+      rules:
+      - expr: sum by (cluster, namespace) (rate(kubepods_container_cpu_stalled_seconds_total[5m]))
+        record: namespace:kubepods_cpu_stalled_seconds:rate5m
+      - expr: sum by (cluster, namespace) (rate(kubepods_pod_cpu_usage_seconds_total[5m]))
+        record: namespace:kubepods_cpu_usage_seconds:rate5m
+      - expr: sum by (cluster, namespace) (kubepods_pod_cpu_request_cores)
+        record: namespace:kubepods_cpu_request_cores:sum
+      - expr: sum by (cluster, namespace) (kubepods_pod_memory_working_set_bytes)
+        record: namespace:kubepods_memory_working_set_bytes:sum
+      - expr: sum by (cluster, namespace) (kubepods_pod_memory_request_bytes)
+        record: namespace:kubepods_memory_request_bytes:sum
+      - expr: kubepods_container_oom_incidents_total > 0
+        record: namespace_pod_container:kubepods_oom_incidents:nonzero
+      - expr: kubepods_pod_unattributed_oom_incidents_total > 0
+        record: namespace_pod:kubepods_unattributed_oom_incidents:nonzero
+    - interval: 5m
+      name: kubepods-exporter.usage
+      rules:
+      - expr: rate(kubepods_pod_cpu_usage_seconds_total[5m])
+        record: namespace_pod:kubepods_cpu_usage_seconds:rate5m
+      - expr: max_over_time(kubepods_pod_memory_working_set_bytes[5m])
+        record: namespace_pod:kubepods_memory_working_set_bytes:max5m
+      - expr: rate(kubepods_container_cpu_usage_seconds_total[5m]) and last_over_time(kubepods_container_cpu_effective_limit_cores[5m])
+        record: namespace_pod_container:kubepods_cpu_usage_seconds:rate5m
+      - expr: max_over_time(kubepods_container_memory_working_set_bytes[5m]) and last_over_time(kubepods_container_memory_limit_bytes[5m])
+        record: namespace_pod_container:kubepods_memory_working_set_bytes:max5m
+      - expr: avg_over_time(kubepods_container_cpu_throttle_ratio[5m])
+        record: namespace_pod_container:kubepods_cpu_throttle_ratio:avg5m
+      - expr: max_over_time(kubepods_container_cpu_throttle_ratio_max[5m])
+        record: namespace_pod_container:kubepods_cpu_throttle_ratio_max:max5m
