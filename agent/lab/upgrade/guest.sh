@@ -58,4 +58,6 @@ upgrade --set 'nodeSelector.kubernetes\.io/os=linux'
 await has_new_agent
 await has_series 'ALERTS{alertname="KubepodsOom", workload="meanwhile"}'
 capture standard-upgraded
-kubectl apply --dry-run=server -k deploy/recommended >"$out/kustomize" 2>&1
+
+helm uninstall kubepods-exporter --namespace kubepods-exporter
+kubectl apply -k deploy/recommended

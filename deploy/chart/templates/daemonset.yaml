@@ -64,7 +64,7 @@ spec:
           image: {{ include "kubepods-exporter.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           command: [java, -XX:-UsePerfData, -cp, kubepods-exporter.jar, io.kubepods.agent.state.ChangeOwner]
-          args: [/var/lib/kubepods-exporter, {{ (include "kubepods-exporter.securityContext" . | fromYaml).runAsUser | int64 | quote }}]
+          args: [/var/lib/kubepods-exporter, {{ (include "kubepods-exporter.securityContext" . | fromYaml).runAsUser | default 10990 | int64 | quote }}]
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           securityContext:

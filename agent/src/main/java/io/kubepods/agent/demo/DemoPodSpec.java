@@ -95,7 +95,7 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         web         suggest-5d8c7b9f46-q4tzn      suggest        suggest          50  200  64 128 SPIKE   1  6  52
         web         auth-7c6b5d8f94-h7wxm         auth           auth            450  500  64 128 CHOPPY  1  8  38
         web         frontend-6f9d4c7b58-s2kpl     frontend       nginx            50    0  64 128 CROWDED 1  4  27
-        web         basket-8b7d6c5f49-v5njr       basket         node            100  300 128 256 SLOW_LEAK 1 11 84
+        web         basket-8b7d6c5f49-v5njr       basket         node            100  300 128 256 SLOW_LEAK 1 11 88
         """;
 
     /**

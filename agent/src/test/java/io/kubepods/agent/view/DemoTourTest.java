@@ -2,6 +2,7 @@ package io.kubepods.agent.view;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -62,6 +63,15 @@ class DemoTourTest {
                         .filter(row -> names.contains(row.container()))
                         .map(row -> row.container() + ": " + ContainerTable.delay(row.cpu()))
                         .toList());
+    }
+
+    @Test
+    void theHighRatioSaysWhyItHasNoAlert() {
+        assertTrue(PodSearch.explain(demo.sampler(), "auth")
+                .problems()
+                .get(0)
+                .evidence()
+                .contains("An alert needs a delay of 150 ms."));
     }
 
     @ParameterizedTest

@@ -120,7 +120,7 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
         String advice = status.alert() == Alert.NODE_MEMORY_STALL
                 ? " If it has no leak, set " + value + "."
                 : " If its work can wait, set " + value
-                        + ", and accept the problem throttled. Raising its request instead helps only if that moves pods to other nodes.";
+                        + " and the annotation kubepods-exporter/accept: throttled, and keep its request. A higher request helps only if that moves pods to other nodes.";
         return open + "The cause is " + labels.culprit() + "."
                 + (labels.recommended().isEmpty() ? "" : advice);
     }

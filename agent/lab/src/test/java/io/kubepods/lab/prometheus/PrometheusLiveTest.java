@@ -161,6 +161,7 @@ class PrometheusLiveTest {
                                 + " kubepods_container_cpu_throttle_ratio > 0)"));
         assertEquals(
                 "",
-                prometheus.query("count(ALERTS{alertname=\"CPUThrottlingHigh\", container!~\"cart|pricing|search\"})"));
+                prometheus.query(
+                        "count(ALERTS{alertname=\"CPUThrottlingHigh\", container!~\"auth|cart|pricing|search|suggest\"})"));
     }
 }

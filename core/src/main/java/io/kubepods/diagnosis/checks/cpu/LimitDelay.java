@@ -33,6 +33,7 @@ final class LimitDelay {
     private final Measurements.Throttling limit;
     private final String owner;
     private final Delay delay;
+    private final double threshold;
     private final RecurringDelay recurring;
 
     /** @param owner "its" or "the pod's" */
@@ -41,7 +42,8 @@ final class LimitDelay {
         this.limit = limit;
         this.owner = owner;
         delay = limit.delayOrUnknown();
-        recurring = new RecurringDelay(facts, delay, facts.thresholds().delay().toMillis() / 1e3);
+        threshold = facts.thresholds().delay().toMillis() / 1e3;
+        recurring = new RecurringDelay(facts, delay, threshold);
     }
 
     boolean isWarning() {
@@ -140,6 +142,12 @@ final class LimitDelay {
         if (seconds() >= DelayEstimator.AT_LIMIT_SECONDS) {
             return problem.evidence("It does not catch up with its work, so the delay is not known.");
         }
-        return problem.evidence(isWarning() ? recurring.evidence() : "");
+        return problem.evidence(isWarning() ? recurring.evidence() : whyNoAlert());
+    }
+
+    private String whyNoAlert() {
+        return facts.end() == null && seconds() < threshold
+                ? "An alert needs a delay of " + HumanUnits.delay(threshold) + "."
+                : "";
     }
 }

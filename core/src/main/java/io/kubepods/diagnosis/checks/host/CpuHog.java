@@ -23,7 +23,7 @@ public final class CpuHog implements Check {
     private static final double MIN_SHARE = 0.25;
 
     private static final String FIX =
-            "Raise its requests.cpu to what it uses, so that the scheduler leaves room for it, or give it a CPU limit.";
+            "If its work can wait, give it a CPU limit. Otherwise raise its requests.cpu to what it uses, so that the scheduler leaves room for it.";
 
     @Override
     public Kind kind() {
