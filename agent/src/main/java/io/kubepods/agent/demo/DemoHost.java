@@ -8,7 +8,7 @@ import java.util.Random;
 /** The simulated machine: size, clock, kernel log and new ids. The same steps always give the same ids and numbers. */
 final class DemoHost {
     static final String NAME = "demo-control-plane";
-    static final int CPUS = 4;
+    static final int CPUS = 6;
     static final long MEMORY = 8_148_520L * 1024;
     static final int DISK_MAJOR = 259;
     static final String PARTITIONS = "major minor  #blocks  name\n\n 259        0   62914560 nvme0n1\n";

@@ -64,7 +64,7 @@ class DemoNodeTest {
         assertEquals(KUBEPODS, NodeTree.parent(NodeTree.parent(gateway)));
         assertLimits(tree, NodeTree.parent(gateway), "35000 100000", 14, "201326592");
         assertEquals(NodeTree.parent(gateway), NodeTree.parent(tree.scope("tls-proxy")));
-        assertLimits(tree, KUBEPODS, "max 100000", 157, Long.toString(8_148_520L * 1024));
+        assertLimits(tree, KUBEPODS, "max 100000", 235, Long.toString(8_148_520L * 1024));
         assertLimits(tree, KUBEPODS + "/kubelet-kubepods-besteffort.slice", "max 100000", 1, "max");
         assertLimits(tree, BURSTABLE, "max 100000", 111, "max");
         assertLimits(tree, tree.scope("render"), "40000 100000", 17, "134217728");

@@ -167,8 +167,9 @@ class PrometheusPortableLiveTest {
             String cgroup = PlainNode.podPath(3);
             pod.resize(0, 256);
             node.node.write(cgroup, "cpu.max", "20000 100000\n");
+            node.node.write(PlainNode.containerPath(3, 5), "cpu.stat.local", "throttled_usec 0\n");
             node.repeat(20 * MINUTE, 1, () -> {
-                long seconds = node.second() - CALM;
+                long seconds = (long) node.second() - CALM;
                 node.node.write(
                         cgroup,
                         "cpu.stat",

@@ -27,7 +27,7 @@ public final class ThrottledInBursts implements Check {
         return new Kind(
                         "throttled_in_bursts",
                         Scope.RUNNING_CONTAINER,
-                        "Overall, less than 25 % of the periods were throttled. But the share reached 50 % in one second of the last minute, or in 36 seconds of the last hour. Requests that arrive in such a second are slow, although averages look fine. It is a warning under the same conditions as `throttled`, however few periods are throttled.",
+                        "Requests that arrive in a burst are slow, although averages look fine. Overall, less than 25 % of the periods were throttled. But the share reached 50 % in one second of the last minute, or in 36 seconds of the last hour. It is a warning under the same conditions as `throttled`, however few periods are throttled.",
                         "Raise `limits.cpu` until it covers the bursts. The request can stay.",
                         Set.of(ListenOverflows.class))
                 .alerts(LimitDelay.TRIGGER);
