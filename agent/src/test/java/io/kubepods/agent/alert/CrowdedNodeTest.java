@@ -8,37 +8,22 @@ import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The alerts of a node with 16 CPUs whose pods wait for each other. A burst fills the node for one second in every twenty. */
-class CrowdedNodeTest {
+class CrowdedNodeTest extends AlertScenario {
     private static final String SERVICE = "system.slice/backup.service";
 
-    private AlertNode node;
     private long serviceMicros;
-
-    @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
-        node = new AlertNode(directory, "verdicts", 30);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     private TestPod server(String name, int requestMillis) {
         return node.runUnlimited("StatefulSet", "shop", name, requestMillis);
@@ -72,11 +57,6 @@ class CrowdedNodeTest {
                                 .flatMap(name -> Stream.ofNullable(span.labels().get(name)))
                                 .collect(Collectors.joining(" ")))
                         .toList());
-    }
-
-    private void assertExplains(String pod, String part) {
-        String text = node.explain(pod);
-        assertTrue(text.contains(part), text);
     }
 
     @ParameterizedTest

@@ -3,37 +3,20 @@ package io.kubepods.agent.alert;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pod's annotations decide when it alerts. Its limits are 200m and 256Mi. */
-class ThresholdsTest {
+class ThresholdsTest extends AlertScenario {
     private static final String DELAY = "kubepods-exporter/delay-threshold";
     private static final String MEMORY = "kubepods-exporter/memory-threshold";
-
-    private AlertNode node;
-
-    @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
-        node = new AlertNode(directory, "verdicts", 30);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     private List<String> labels(String name) {
         return node.spans().stream()

@@ -5,40 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.sampler.Reports;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Alerts stay true after a fix, and through outages of Prometheus, the API server and the agent. */
-class TrueAlertsTest {
+class TrueAlertsTest extends AlertScenario {
     private static final int MINUTE = 60;
-
-    private AlertNode node;
-
-    @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
-        node = new AlertNode(directory, "verdicts", 30);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     private TestPod calm(TestPod pod) throws IOException {
         node.pass(6 * MINUTE + 1);
@@ -59,11 +42,6 @@ class TrueAlertsTest {
 
     private List<Exposition.Sample> openAlerts() {
         return Exposition.of(node.scrapes.get(node.scrapes.size() - 1), "kubepods_alert");
-    }
-
-    private void assertExplains(String pod, String part) {
-        String text = node.explain(pod);
-        assertTrue(text.contains(part), text);
     }
 
     @ParameterizedTest

@@ -49,7 +49,8 @@ class VerdictBaselineTest {
 
             // A container without a CPU limit is read in every fifth tick. The order of the directories decides in
             // which.
-            GoldenFile.check(FILES.resolve("demo.txt"), verdicts(sampler).replaceAll("uses 23\\d\\dm", "uses 2300m"));
+            GoldenFile.check(
+                    FILES.resolve("demo.txt"), verdicts(sampler).replaceAll("(use[sd]) 23\\d\\dm", "$1 2300m"));
             assertEachFixHasTheValueOfTheAdvice(sampler);
         }
     }

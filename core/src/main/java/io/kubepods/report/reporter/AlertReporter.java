@@ -145,10 +145,7 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
 
     private AlertReport missing(PodReport pod, Problem problem, List<AlertStatus> own) {
         List<Trigger> triggers = Catalogue.triggers(problem.id());
-        boolean isSingleEvent = triggers.stream().anyMatch(each -> each.terminations() == 1);
-        String lead = (isSingleEvent ? "No new alert about " : "No alert about ")
-                + problem.id()
-                + forContainer(problem.container());
+        String subject = problem.id() + forContainer(problem.container());
         Optional<Alert> covering = own.stream()
                 .filter(AlertReporter::isOpen)
                 .filter(each -> triggers.stream().anyMatch(trigger -> covers(each, trigger, problem)))
@@ -165,9 +162,10 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
             return report(
                     status,
                     AlertReport.PENDING,
-                    lead + " yet. " + condition(requireNonNull(status.waitsFor())) + " The agent has seen " + progress
-                            + " so far.");
+                    "No alert about " + subject + " yet. " + condition(requireNonNull(status.waitsFor()))
+                            + " The agent has seen " + progress + " so far.");
         }
+        boolean isSingleEvent = triggers.stream().anyMatch(each -> each.terminations() == 1);
         String reason =
                 covering.map(alert -> alert.ruleName() + " covers it.").orElseGet(() -> reason(problem, triggers));
         return new AlertReport(
@@ -183,7 +181,7 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
                 null,
                 null,
                 null,
-                lead + ". " + reason);
+                (isSingleEvent ? "No new alert about " : "No alert about ") + subject + ". " + reason);
     }
 
     private static boolean covers(AlertStatus open, Trigger trigger, Problem problem) {
