@@ -22,7 +22,7 @@ spec:
           resources:
             limits: {cpu: 50m, memory: 32Mi}
 ---
-# Is OOM-killed once, half a minute after its start. A loop would be critical, and might page somebody.
+# Is OOM-killed once, half a minute after its start. A loop would be critical, and might page the person on call.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: oom-killed, namespace: kubepods-samples}

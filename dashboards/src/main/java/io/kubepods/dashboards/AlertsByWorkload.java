@@ -1,6 +1,8 @@
 package io.kubepods.dashboards;
 
 import static io.kubepods.dashboards.GrafanaJson.object;
+import static io.kubepods.dashboards.rules.Queries.LONG;
+import static io.kubepods.dashboards.rules.Queries.SHORT;
 
 import io.kubepods.diagnosis.Alert;
 import java.util.Map;
@@ -10,7 +12,8 @@ import java.util.stream.Stream;
 final class AlertsByWorkload {
     private static final String ROW = "@workload, container, alert, limit";
     private static final String CRITICAL = "alert=~\"oom_loop|node_oom\"";
-    private static final String WARNING = "alert!~\"oom_loop|node_oom|node_oom_victim\"";
+    private static final String WARNING_OF_NODE = "node_near_eviction|oom_in_unknown_pod|agent_impaired";
+    private static final String WARNING = "alert!~\"oom_loop|node_oom|node_oom_victim|" + WARNING_OF_NODE + "\"";
 
     private static final String WITHOUT_ALERTS =
             "(kubepods_agent_build_info{@} unless on (@node) kubepods_agent_dropped_total{@, list=\"alert_series\"}) or ("
@@ -24,17 +27,18 @@ final class AlertsByWorkload {
             unknown("No data", "absent(kubepods_agent_build_info{@})"));
 
     /** A loop replaces the warning about its single kills. */
-    private static final String RANK = "topk(50, 30 * %s or (20 * %s unless on (%s) %s)) or %s"
+    private static final String RANK = "topk(50, 30 * %s or (20 * %s unless on (%s) %s) or 20 * %s) or %s"
             .formatted(
-                    rows(CRITICAL, "5m"),
-                    rows(WARNING, "30m"),
+                    rows(CRITICAL, SHORT),
+                    rows(WARNING, LONG),
                     ROW,
-                    Table.withLabel(open("kubepods_alert", "alert=\"oom_loop\"", "5m"), "alert", "oom"),
+                    Table.withLabel(open("kubepods_alert", "alert=\"oom_loop\"", SHORT), "alert", "oom"),
+                    rowsOfNodes("alert=~\"" + WARNING_OF_NODE + "\"", SHORT),
                     UNKNOWN);
 
     static final Table TABLE = Table.of(
                     "Open alerts",
-                    "One row for each workload, container and alert, at most 50. Like its alert, a warning stays for 30 minutes after a fix."
+                    "One row for each workload, container and alert, at most 50. Like its alert, a warning about a workload stays for 30 minutes after a fix."
                             + " For NodeCpuContention and NodeMemoryStall, the workload is the one that makes others wait.",
                     Problems.severity(RANK),
                     Column.CLUSTER,
@@ -45,7 +49,7 @@ final class AlertsByWorkload {
                     Column.value(
                                     "Delay",
                                     Unit.SECONDS,
-                                    "max by (" + ROW + ") (" + open("kubepods_alert", "alert=\"throttled\"", "30m")
+                                    "max by (" + ROW + ") (" + open("kubepods_alert", "alert=\"throttled\"", LONG)
                                             + ")")
                             .mapped(object("type", "value", "options", object("0", object("text", "at limit"))))
                             .with("custom.width", 80),
@@ -75,9 +79,12 @@ final class AlertsByWorkload {
         String workloads =
                 "label_join(group by (%s, leak, setting, recommended) (%s), \"advice\", \"/\", \"leak\", \"setting\", \"recommended\")"
                         .formatted(ROW, worst);
-        String nodes = "label_join(group by (@node, alert) (%s), \"advice\", \"\", \"instance\")"
+        return "(group without (leak, setting, recommended) (" + workloads + ") or " + rowsOfNodes(alerts, range) + ")";
+    }
+
+    private static String rowsOfNodes(String alerts, String range) {
+        return "group without (instance) (label_join(group by (@node, alert) (%s), \"advice\", \"\", \"instance\"))"
                 .formatted(open("kubepods_alert", alerts + ", workload=\"\"", range));
-        return "group without (leak, setting, recommended, instance) (" + workloads + " or " + nodes + ")";
     }
 
     private static String unknown(String text, String condition) {

@@ -41,7 +41,7 @@ class ProblemsPageTest {
             - An **incident** is one moment in which something was killed or has ended abnormally. An OOM incident can kill several processes.
             - An **alert** is [a message](../deploy/rules/README.md) about a problem that lasts, or about an OOM kill or an eviction.
 
-            A problem's severity says how bad it is for one pod, and an alert's says whether to wake somebody. So a pod that is down has a critical
+            A problem's severity says how bad it is for one pod, and an alert's says whether to wake the person on call. So a pod that is down has a critical
             problem, but its alert is a warning, because other replicas may still serve.
 
             ## Severity

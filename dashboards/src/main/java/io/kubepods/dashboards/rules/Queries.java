@@ -5,15 +5,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the queries of the rules. The agent has already decided, so they only select its series and join replicas. */
-final class Queries {
+public final class Queries {
     /** Without honor_labels, the label namespace is the agent's. */
     static final String HAS_OWN_NAMESPACE = ", exported_namespace=\"\"";
 
     /** Bridges a restart of the agent, and samples that arrive late. */
-    static final String SHORT = "5m";
+    public static final String SHORT = "5m";
 
     /** Bridges the gaps between replicas, and between the runs of a CronJob. */
-    static final String LONG = "30m";
+    public static final String LONG = "30m";
 
     private static final String OF_REPLICA = "pod, instance, node, setting, recommended, leak, muted_by";
 

@@ -9,6 +9,7 @@ import io.kubepods.dashboards.Dashboard;
 import io.kubepods.dashboards.Panel;
 import io.kubepods.dashboards.Query;
 import io.kubepods.dashboards.Variable;
+import io.kubepods.lab.Lab;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -105,6 +106,44 @@ class PrometheusDashboardsLiveTest {
             assertEquals(Set.of(), empty);
             assertEquals(List.of(), prometheus.complaints());
         }
+    }
+
+    @Test
+    void anAlertLeavesTheTableWhenItsRuleResolves() throws Exception {
+        Dashboard cluster = Dashboard.all().stream()
+                .filter(each -> each.uid().equals("kubepods-cluster"))
+                .findAny()
+                .orElseThrow();
+        Panel table = cluster.panels().stream()
+                .filter(each -> each.title().equals("Open alerts"))
+                .findAny()
+                .orElseThrow();
+        String rows = filledIn(
+                cluster.expand(table.queries().get(0).expression()),
+                Map.of("cluster", ".*", "namespace", ".*", "__range", "1h"));
+        Path test = Files.writeString(directory.resolve("test.yaml"), """
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'kubepods_alert{instance="a", alert="node_near_eviction"}', values: 1x5}
+                      - {series: 'kubepods_alert{instance="a", alert="node_cpu_contention"}', values: 1x5}
+                      - {series: 'kubepods_alert{instance="a", alert="oom", namespace="shop", workload="api"}', values: 1x5}
+                    promql_expr_test:
+                      - expr: &alerts 'count by (alert) (%s) and on (alert) last_over_time(kubepods_alert[1h])'
+                        eval_time: 9m
+                        exp_samples:
+                          - {labels: '{alert="node_near_eviction"}', value: 1}
+                          - {labels: '{alert="node_cpu_contention"}', value: 1}
+                          - {labels: '{alert="oom"}', value: 1}
+                      - expr: *alerts
+                        eval_time: 11m
+                        exp_samples:
+                          - {labels: '{alert="node_cpu_contention"}', value: 1}
+                          - {labels: '{alert="oom"}', value: 1}
+                      - {expr: *alerts, eval_time: 36m}
+                """.formatted(rows));
+
+        Lab.check(new ProcessBuilder("promtool", "test", "rules", test.toString()));
     }
 
     /** Replaces the variables like Grafana: "All" by {@code .*}, others here by all possible values. */
