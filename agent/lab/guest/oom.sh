@@ -8,15 +8,19 @@ set -u
 . "$guest/agent.sh"
 
 root=kubepods.slice burstable=kubepods.slice/kubepods-burstable.slice
-cases=()
+cases=() killed=()
 number=100
 
-# new_pod: creates a pod, its path in $pod.
+# new_pod: creates a pod, its path in $pod. It needs a sandbox, because the agent stops watching a pod without a name and without processes.
 new_pod() {
+  local sandbox
   ((number++))
   printf -v pod '%s/kubepods-burstable-pod11111111_2222_4333_8444_%012d.slice' "$burstable" "$number"
   mkdir -p "/sys/fs/cgroup/$pod"
   inner "$pod"
+  printf -v sandbox '%s/cri-containerd-e%011x%052d.scope' "$pod" "$number" 0
+  mkdir "/sys/fs/cgroup/$sandbox"
+  sandbox "$sandbox"
 }
 
 # new_container CASE CAUSE MIB FILE=VALUE ...: creates a container in the pod, its path in $container. It is killed as a group.
@@ -49,9 +53,20 @@ forge() {
   done
 }
 
-# await_report: until both agents have logged the OOM of the container. They read limits after kills, so limits must not change before.
-await_report() { await has_logged 1 "/${id:0:12}:"; }
+# await_report: until both agents have recorded the OOM of the container. They read limits after kills, so limits must not change before.
+await_report() {
+  await has_recorded with_log
+  await has_recorded without_log
+  killed+=("${id:0:12}")
+}
+has_recorded() { [[ $(get "$1" /api/v1/oom) == *"$id"* ]]; }
 holds() { (($(</sys/fs/cgroup/"$1"/memory.current) > $2 << 20)); }
+
+# remove_limit SLICE: without the kernel log, a slice's OOM counts as the cause of kills below it for five more ticks (OomCounter).
+remove_limit() {
+  put "$1" memory.max=max
+  await_ticks without_log 5
+}
 
 mkdir -p "/sys/fs/cgroup/$burstable"
 inner "$root" "$burstable"
@@ -86,9 +101,6 @@ await_report
 
 new_pod
 put "$pod" memory.max=32M
-sandbox=$(scope "$pod" e)
-mkdir "/sys/fs/cgroup/$sandbox"
-sandbox "$sandbox"
 new_container equal container_limit 32 memory.max=32M
 hog "$container" 64
 await_report
@@ -98,14 +110,14 @@ new_container qos qos_limit 150
 put "$burstable" memory.max=150M
 hog "$container" 200
 await_report
-put "$burstable" memory.max=max
+remove_limit "$burstable"
 
 new_pod
 new_container allocatable node_allocatable 150
 put "$root" memory.max=150M
 hog "$container" 200
 await_report
-put "$root" memory.max=max
+remove_limit "$root"
 
 new_pod
 new_container three container_limit 32 memory.max=32M
@@ -135,6 +147,9 @@ new_container node node -
 run_in "$container" 1000 bash -c '
   dd if=/dev/zero of=/dev/null bs=700M count=1 status=none & dd if=/dev/zero of=/dev/null bs=700M count=1 status=none & wait'
 await_report
+
+# The log has a kill only after it has waited 30 s for its names.
+for id in "${killed[@]}"; do await has_logged 1 "/$id:"; done
 
 for name in with_log without_log; do
   await_ticks $name 8 # an OOM that is counted twice, or without a kill, would be there by then
