@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.LiveHeap;
+import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeScenario;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +36,7 @@ class OomCrashLoopTest extends NodeScenario {
             node.name(uid(1), "shop-0", Map.of(id(i), "api~", id(i + 1), "api"));
             oom.tick();
             node.reads.clear();
-            oom.drainNews(); // as the agent does, for its log
+            node.sampler.terminations(Terminations::drainNews); // as the agent does, for its log
             if (i == SECONDS / 6) {
                 heap = LiveHeap.bytes();
             }
