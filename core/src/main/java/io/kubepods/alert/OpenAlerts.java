@@ -122,12 +122,9 @@ public final class OpenAlerts {
                 .collect(Collectors.groupingBy(harm -> alertFor(harm, ofPod.apply(AlertKey.of(harm)))));
         for (TerminationAlert alert : only(TerminationAlert.class, machines)) {
             alert.tally().keepOnly(recorded);
-            alert.update(
-                    found.getOrDefault(alert, List.of()),
-                    PodStatus.of(alert.podUid(), alert.key().alert(), pods),
-                    from,
-                    now);
-            if (alert.canBeForgotten(now)) {
+            PodStatus pod = PodStatus.of(alert.podUid(), alert.key().alert(), pods);
+            alert.update(found.getOrDefault(alert, List.of()), pod, from, now);
+            if (alert.canBeForgotten(pod, now)) {
                 machines.remove(alert);
             }
         }

@@ -172,8 +172,9 @@ final class TerminationAlert implements AlertMachine {
     }
 
     /** It must remember its terminations as long as they can be harms, or they would open a second alert. */
-    boolean canBeForgotten(Instant now) {
-        return !isOpen() && (tally.isOld(now) || (state == State.IDLE && tally.hasForgottenAll()));
+    boolean canBeForgotten(PodStatus pod, Instant now) {
+        boolean isCounting = state == State.PENDING && !pod.hasEnded();
+        return !isOpen() && (tally.isOld(now) || (!isCounting && tally.hasForgottenAll()));
     }
 
     State state() {

@@ -1,12 +1,16 @@
 package io.kubepods.alert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Trigger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -70,5 +74,20 @@ class TerminationAlertTest {
 
         assertEquals(expected, states.toString());
         assertEquals(count, alert.tally().count());
+    }
+
+    /** Otherwise, failed Jobs would fill the list of alerts and the state file. */
+    @Test
+    void aPendingAlertIsForgottenWhenItsPodAndItsRecordsAreGone() {
+        PodStatus deleted = new PodStatus(null, true, false);
+        TerminationAlert alert = new TerminationAlert(new AlertKey(Alert.OOM, "", "", "", ""));
+        Harm.Ended first = new Harm.Ended(Trigger.at(Alert.OOM, 3), LABELS, "", 50, SpecLimits.NONE, 1, START);
+        alert.update(List.of(first), PodStatus.NONE, START, START);
+        assertFalse(alert.canBeForgotten(deleted, START));
+
+        alert.tally().keepOnly(Set.of());
+
+        assertFalse(alert.canBeForgotten(PodStatus.NONE, START));
+        assertTrue(alert.canBeForgotten(deleted, START));
     }
 }

@@ -41,7 +41,7 @@ class JobChurnTest extends EndsNode {
         System.out.printf(
                 "The last 5,000 Jobs added %d bytes of heap. The state file has %d.%n", growth, Files.size(stateFile));
         assertTrue(growth < 500_000, growth + " bytes");
-        assertTrue(Files.size(stateFile) < 500_000);
+        assertTrue(Files.size(stateFile) < 500_000, Files.size(stateFile) + " bytes");
         assertEquals(TerminationLog.MAX_RECORDS, log().all().size());
         assertEquals(TerminationLog.MAX_COUNTS - 1, counted());
         assertEquals(1, log().counts().evictions().size());
