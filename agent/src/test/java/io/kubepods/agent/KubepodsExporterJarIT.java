@@ -62,7 +62,8 @@ class KubepodsExporterJarIT {
     void theDemoServesEveryFamily() throws Exception {
         try (RunningJar demo = RunningJar.startWith("-Dkubepods.advice.seconds=10", "--demo")) {
             Wait.until("every family", () -> missing(demo).isEmpty()); // throttling needs a second tick
-            assertEquals(1, demo.log().size(), () -> "one line and no warning of the JVM's: " + demo.log());
+            assertEquals(2, demo.log().size(), () -> "two lines and no warning of the JVM's: " + demo.log());
+            assertTrue(demo.log().get(0).contains("Simulating"), demo.log()::toString);
             // A difference is exported after two scrapes in a row.
             metrics(demo);
             List<String> drift = metrics(demo)
