@@ -48,6 +48,7 @@ public final class DemoNode implements AutoCloseable {
     private final DemoHost host;
     private final Instant createdAt;
     private final DemoCgroup root = new DemoCgroup(null, "");
+    private final DemoCgroup burstable;
     private final List<DemoCgroup> units = new ArrayList<>();
     private final List<DemoPod> pods = new ArrayList<>();
     private final DemoNetwork network = new DemoNetwork(40);
@@ -62,7 +63,9 @@ public final class DemoNode implements AutoCloseable {
         this.directory = directory;
         host = new DemoHost(startedAt);
         createdAt = host.now();
-        createPods();
+        DemoCgroup kubepods = createKubepods();
+        burstable = new DemoCgroup(kubepods, "kubelet-kubepods-burstable.slice");
+        createPods(kubepods);
     }
 
     /** Writes the node's files below the directory, which must be empty or missing. */
@@ -116,6 +119,9 @@ public final class DemoNode implements AutoCloseable {
                 changed |= pod.advance();
             }
             units.forEach(unit -> unit.addCpu(200 + host.random.nextInt(2_000)));
+        }
+        if (changed) {
+            updateBurstableWeight();
         }
         writeFiles();
         if (changed) {
@@ -187,8 +193,8 @@ public final class DemoNode implements AutoCloseable {
         Files.move(written, podsFile(), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Creates the pods and the cgroups above: kind's kubelet runs with --cgroup-root=/kubelet and without reservations. */
-    private void createPods() {
+    /** Also creates the system's cgroups. kind's kubelet runs with --cgroup-root=/kubelet and without reservations. */
+    private DemoCgroup createKubepods() {
         createUnit(root, "init.scope", "systemd", 9);
         createUnit(new DemoCgroup(root, "system.slice"), "containerd.service", "containerd", 58);
         DemoCgroup kubelet = new DemoCgroup(root, "kubelet.slice");
@@ -199,23 +205,30 @@ public final class DemoNode implements AutoCloseable {
         kubepods.limit(Quantities.NONE, all, WeightFormula.LINEAR);
         kubepods.set("memory.max", DemoHost.MEMORY);
         kubepods.set("pids.max", 62_112);
-        DemoCgroup burstable = new DemoCgroup(kubepods, "kubelet-kubepods-burstable.slice");
+        return kubepods;
+    }
+
+    private void createPods(DemoCgroup kubepods) {
         DemoCgroup bestEffort = new DemoCgroup(kubepods, "kubelet-kubepods-besteffort.slice");
         bestEffort.limit(Quantities.NONE, Quantities.NONE, WeightFormula.LINEAR);
-        long burstableMilli = 0;
         for (DemoPodSpec pod : DemoPodSpec.all()) {
-            QosClass qos = QosClass.of(pod.spec());
-            burstableMilli += qos == QosClass.BURSTABLE
-                    ? PodResources.of(pod.spec()).requests().cpuMillis()
-                    : 0;
-            DemoCgroup parent = switch (qos) {
+            DemoCgroup parent = switch (QosClass.of(pod.spec())) {
                 case GUARANTEED -> kubepods;
                 case BURSTABLE -> burstable;
                 case BESTEFFORT -> bestEffort;
             };
             pods.add(new DemoPod(pod, host, parent));
         }
-        burstable.limit(Quantities.NONE, new Quantities(burstableMilli, 0), WeightFormula.LINEAR);
+        updateBurstableWeight();
+    }
+
+    /** Like the kubelet, counts only the pods that have not ended. */
+    private void updateBurstableWeight() {
+        long millis = pods.stream()
+                .filter(pod -> pod.disruption() == null && QosClass.of(pod.spec) == QosClass.BURSTABLE)
+                .mapToLong(pod -> PodResources.of(pod.spec).requests().cpuMillis())
+                .sum();
+        burstable.limit(Quantities.NONE, new Quantities(millis, 0), WeightFormula.LINEAR);
     }
 
     private void createUnit(DemoCgroup slice, String name, String command, long anonMi) {
