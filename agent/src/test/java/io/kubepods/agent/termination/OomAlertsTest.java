@@ -165,6 +165,26 @@ class OomAlertsTest extends EndsNode {
         assertFalse(lines.contains("deleted"), lines);
     }
 
+    /** A busy kubelet takes a minute to clean up. The agent skips the empty cgroup until the API has named its pod. */
+    @ParameterizedTest
+    @CsvSource({"Error, killed", "OOMKilled, oom_killed"})
+    void aJobWhoseEmptyCgroupOutlastsTheRestartAlertsOnce(String reason, String problem) throws IOException {
+        agent.stop();
+        node.clock.advanceSeconds(5);
+        run(2);
+        kill(podPath(2), 2);
+        node.write(podPath(2), "cgroup.events", "populated 0\nfrozen 0\n");
+        Pod killed = pod(2, "", JOB, "phase: Running, " + exit(2, 137, reason));
+        pods = new ApiPods(this::nanos);
+        node.clock.advanceSeconds(20);
+        startAgent();
+        ticks(3);
+        pods.put(killed);
+        scrapeFor(90);
+
+        assertEquals(Set.of("oom shop/p2/main " + problem + " unknown"), alerts);
+    }
+
     @Test
     void anEarlierKillDoesNotHideThatOfADeletedPod() throws IOException {
         replaceAgentsPod(false);

@@ -73,9 +73,9 @@ final class Examiner {
         if (notice.isForgotten(time)) {
             return true;
         }
-        // A pod that still has a cgroup has its own counter.
-        List<Termination> unknown =
-                oom != null || observations.hasCgroup(exit.pod.uid()) ? List.of() : kills.inUnknownPods(wasWatched);
+        List<Termination> unknown = oom != null || observations.hasOwnKillCounter(exit.pod.uid())
+                ? List.of()
+                : kills.inUnknownPods(wasWatched);
         Optional<Termination> unclaimed = unknown.stream()
                 .filter(each -> each.kill() != KillState.HAS_SUSPECT)
                 .findFirst();

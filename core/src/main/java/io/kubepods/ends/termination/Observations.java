@@ -166,6 +166,12 @@ final class Observations {
         return model.findPod(uid) != null;
     }
 
+    /** False if only its slice may have counted an OOM kill, because the pod's cgroup is gone or was skipped for a while. */
+    boolean hasOwnKillCounter(String uid) {
+        PodState pod = model.findPod(uid);
+        return pod != null && pod.cgroups().stream().noneMatch(Cgroup::wasAbandoned);
+    }
+
     /** The last time at which the pod had a cgroup. */
     Optional<Instant> podSeenAt(String uid) {
         return allPods()

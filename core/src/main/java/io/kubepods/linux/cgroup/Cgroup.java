@@ -27,6 +27,7 @@ public final class Cgroup {
     private final long id;
     private final CgroupSample sample = new CgroupSample();
     private final boolean seenFromBirth;
+    private final boolean wasAbandoned;
     /** Set while the parent is listed, if the cgroup still exists. */
     boolean seen = true;
     /** How often this cgroup was listed. */
@@ -71,6 +72,7 @@ public final class Cgroup {
         this.id = id;
         recheck = new Recheck(id);
         this.seenFromBirth = seenFromBirth;
+        wasAbandoned = parent != null && parent.isAbandoned(id);
     }
 
     public static Cgroup root(KernelDirectory directory) {
@@ -136,6 +138,11 @@ public final class Cgroup {
      */
     public boolean isSeenFromBirth() {
         return seenFromBirth;
+    }
+
+    /** True if it is read again after it was taken for abandoned. */
+    public boolean wasAbandoned() {
+        return wasAbandoned;
     }
 
     /** The parent; null for the root. */
