@@ -62,12 +62,6 @@ await_report() {
 has_recorded() { [[ $(get "$1" /api/v1/oom) == *"$id"* ]]; }
 holds() { (($(</sys/fs/cgroup/"$1"/memory.current) > $2 << 20)); }
 
-# remove_limit SLICE: without the kernel log, a slice's OOM counts as the cause of kills below it for five more ticks (OomCounter).
-remove_limit() {
-  put "$1" memory.max=max
-  await_ticks without_log 5
-}
-
 mkdir -p "/sys/fs/cgroup/$burstable"
 inner "$root" "$burstable"
 start_agent with_log
@@ -110,14 +104,15 @@ new_container qos qos_limit 150
 put "$burstable" memory.max=150M
 hog "$container" 200
 await_report
-remove_limit "$burstable"
+put "$burstable" memory.max=max
 
 new_pod
 new_container allocatable node_allocatable 150
 put "$root" memory.max=150M
 hog "$container" 200
 await_report
-remove_limit "$root"
+put "$root" memory.max=max
+await_ticks without_log 5 # without the kernel log, this OOM counts as the cause of kills for so long (OomCounter)
 
 new_pod
 new_container three container_limit 32 memory.max=32M

@@ -124,7 +124,7 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         Role lowest = container.pod != null && container.ooms.hasRisen() ? Role.CONTAINER : Role.OUTSIDE;
         int levels = lowest == Role.OUTSIDE ? 0 : 1;
         for (CgroupOomCounters at = container.parent; at != null; at = at.parent) {
-            if (at.localOoms.hasRisen()) {
+            if (at.localOoms.hasRisen() && !hasLaterOomAbove(at)) {
                 // An OOM at one level only kills below it, so the lowest level is the most certain.
                 lowest = levels == 0 ? at.cgroup.role() : lowest;
                 levels++;
@@ -136,6 +136,13 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
             return Role.UNKNOWN;
         }
         return lowest == Role.CONTAINER && container.isLimitHitBelow() ? Role.NESTED : lowest;
+    }
+
+    /** A QoS slice has many pods, so its earlier OOM has probably killed another one. */
+    private static boolean hasLaterOomAbove(CgroupOomCounters slice) {
+        return slice.cgroup.role() == Role.QOS
+                && slice.parent != null
+                && slice.parent.localOoms.ticksSinceRise < slice.localOoms.ticksSinceRise;
     }
 
     private static boolean isOnlyContainerWithPodsLimit(CgroupOomCounters container) {

@@ -220,6 +220,16 @@ class OomLedgerTest extends NodeScenario {
     }
 
     @Test
+    void ofTwoSlicesTheOneWithTheLaterOomIsTheCause() {
+        oom.twoContainers("max");
+        oom.oom(BURSTABLE, containerPath(1, 2), 1, true);
+        oom.ticks(3);
+        oom.oom(KUBEPODS, containerPath(1, 1), 1, true);
+        oom.settle();
+        assertEquals("2 node_allocatable=1", oom.shown("shop-0/api"));
+    }
+
+    @Test
     void nodeOutOfMemory() {
         oom.twoContainers("max");
         oom.oom(MACHINE, containerPath(1, 1), 1, true);
