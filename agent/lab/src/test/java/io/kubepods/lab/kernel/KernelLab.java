@@ -69,12 +69,13 @@ final class KernelLab {
     }
 
     /** The class data of the agent's JVM (CDS), from a short run on this machine. With it, the agent starts faster in the guest. */
-    private static synchronized Path archive() throws IOException {
+    private static synchronized Path archive() throws IOException, InterruptedException {
         Path archive = RESULTS.resolve("agent.jsa");
         if (!hasArchive) {
             Files.deleteIfExists(archive);
+            Path classes = RESULTS.resolve("agent.classes");
             try (RunningJar agent = RunningJar.startWith(
-                    "-Xlog:disable -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ArchiveClassesAtExit=" + archive,
+                    "-Xlog:disable -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=" + classes,
                     "--path.cgroupfs=" + NODE.resolve("sys/fs/cgroup"),
                     "--state.file=" + RESULTS.resolve("state.json"),
                     "--pods.file=" + NODE.resolve("pods.yaml"))) {
@@ -83,9 +84,28 @@ final class KernelLab {
                 }
                 agent.stop();
             }
+            dump(classes, archive);
             hasArchive = true;
         }
         return archive;
+    }
+
+    /** JDK 17.0.15 crashes on the lambdas for picocli's interfaces, whose class files are too old for an archive. */
+    private static void dump(Path classes, Path archive) throws IOException, InterruptedException {
+        Files.write(
+                classes,
+                Files.readAllLines(classes).stream()
+                        .filter(line -> !line.matches("@lambda-proxy .*picocli.*"))
+                        .toList());
+        List<String> command = RunningJar.command();
+        command.addAll(
+                1,
+                List.of(
+                        "-Xshare:dump",
+                        "-XX:+UseSerialGC",
+                        "-XX:SharedClassListFile=" + classes,
+                        "-XX:SharedArchiveFile=" + archive));
+        Lab.run(new ProcessBuilder(command), RESULTS.resolve("archive.log"));
     }
 
     private void run(String kernel, String script, Path archive, String... arguments)

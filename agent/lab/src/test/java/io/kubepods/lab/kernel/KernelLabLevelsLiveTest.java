@@ -180,8 +180,6 @@ class KernelLabLevelsLiveTest {
     void itsLogHasASentenceForWhatIsMissing(Level level) throws Exception {
         List<String> said = lab.text(level.label() + ".log")
                 .lines()
-                // On a busy host, the first write really is slow. endsAndKeepsItsState checks that it succeeds.
-                .filter(line -> !line.contains("source=FileThread"))
                 .map(line -> line.replaceFirst("time=\\S+ ", ""))
                 .toList();
         Map<String, Integer> expected = Map.of(
