@@ -129,7 +129,9 @@ class OomKillsBenchmark {
     }
 
     private Stream<Sample> alerts() {
-        return series.keySet().stream().filter(each -> each.label("alert").contains("oom"));
+        return series.keySet().stream()
+                .filter(each -> each.name().equals("kubepods_alert")
+                        && each.label("alert").contains("oom"));
     }
 
     private void judge(JsonNode pod, int kills) {
