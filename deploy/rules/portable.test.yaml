@@ -38,7 +38,7 @@ tests:
     - exp_labels: {alert: "throttled", problem: "throttled_in_bursts", limit: "200m", setting: "limits.cpu", recommended: "1", namespace: "shop", pod: "p", container: "c", severity: warning}
       exp_annotations:
         summary: A CPU limit keeps delaying the work of shop/p.
-        description: "Container c waits for a CPU limit of 200m, up to about 1.2s at a time. The agent recommends limits.cpu: 1. Raise the limit, or accept the delay if no client waits. Run: kubectl kubepods explain p -n shop"
+        description: "Container c waits for a CPU limit of 200m, up to about 1.2s at a time. The agent recommends limits.cpu: 1. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain p -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled_in_bursts
   - {alertname: KubepodsThrottledTooLong, eval_time: 6m}
 - interval: 1m

@@ -4,19 +4,123 @@ evaluation_interval: 1m
 tests:
 - interval: 1m
   input_series:
-  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", limit="1Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report", pod="a"}', values: '1 stale'}
-  - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", limit="1Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report", pod="b", recommended="1230Mi"}', values: '1289748480 stale'}
-  - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", limit="1Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report", pod="c", recommended="1300Mi", leak="true"}', values: '1363148800 stale'}
+  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="1Gi", pod="b", recommended="2Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report"}', values: '1 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="1Gi", pod="b", recommended="2Gi", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report"}', values: '2147483648 stale'}
+  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="1Gi", pod="c", leak="true", cluster="eu", label_team="pay", namespace="shop", workload_kind="CronJob", workload="report"}', values: '1 stale'}
   alert_rule_test:
   - alertname: KubepodsOom
     eval_time: 29m
     exp_alerts:
-    - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", limit: "1Gi", cluster: "eu", label_team: "pay", namespace: "shop", workload_kind: "CronJob", workload: "report", severity: warning}
+    - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", limit: "1Gi", cluster: "eu", label_team: "pay", namespace: "shop", workload_kind: "CronJob", workload: "report", severity: warning}
       exp_annotations:
         summary: "CronJob shop/report ran out of memory."
-        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). Unless it has a leak, raise the limit to 1300Mi. Run: kubectl kubepods explain CronJob/report -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). Its memory grows steadily, so look for a leak. A higher limit only gains time. Raise limits.memory to 2048Mi, and the memory request with it. Run: kubectl kubepods explain CronJob/report -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
   - {alertname: KubepodsOom, eval_time: 31m}
+# Only the newest limit has an alert.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="96Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '1 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="96Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '209715200 stale'}
+  - {series: 'kubepods_alert{alert="memory_near_limit", setting="limits.memory", limit="96Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '1 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="memory_near_limit", setting="limits.memory", limit="96Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '209715200 stale'}
+  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="200Mi", pod="b", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '_x9 1'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="200Mi", pod="b", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '_x9 419430400'}
+  alert_rule_test:
+  - alertname: KubepodsOom
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", limit: "200Mi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "Container c of Deployment shop/web ran out of memory."
+        description: "The kernel killed a process at a memory limit of 200Mi (container_limit). Raise limits.memory to 400Mi, and the memory request with it. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+  - {alertname: KubepodsMemoryNearLimit, eval_time: 10m}
+# The warning ends with the loop.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="96Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '3 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="96Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '209715200 stale'}
+  - {series: 'kubepods_alert{alert="oom_loop", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="96Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '3 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom_loop", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="96Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '209715200 stale'}
+  alert_rule_test:
+  - alertname: KubepodsOomLoop
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "oom_loop", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", limit: "96Mi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: critical}
+      exp_annotations:
+        summary: "Container c of Deployment shop/web keeps running out of memory."
+        description: "It was killed at least three times at a memory limit of 96Mi (container_limit). Raise limits.memory to 200Mi, and the memory request with it. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+  - {alertname: KubepodsOom, eval_time: 6m}
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="throttled", setting="limits.cpu", limit="200m", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0.62 stale'}
+  - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="200m", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0.8 stale'}
+  alert_rule_test:
+  - alertname: KubepodsThrottledTooLong
+    eval_time: 29m
+    exp_alerts:
+    - exp_labels: {alert: "throttled", setting: "limits.cpu", limit: "200m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "A CPU limit keeps delaying the work of Deployment shop/web."
+        description: "Container c waits for a CPU limit of 200m, up to about 0.62 s at a time. Raise limits.cpu to 800m. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain Deployment/web -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="throttled", setting="spec.resources.limits.cpu", limit="500m", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0 stale'}
+  - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="spec.resources.limits.cpu", limit="500m", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '1 stale'}
+  alert_rule_test:
+  - alertname: KubepodsThrottledTooLong
+    eval_time: 29m
+    exp_alerts:
+    - exp_labels: {alert: "throttled", setting: "spec.resources.limits.cpu", limit: "500m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "A CPU limit keeps delaying the work of Deployment shop/web."
+        description: "Container c waits for the pod's CPU limit of 500m all the time. Raise spec.resources.limits.cpu to 1000m. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain Deployment/web -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="throttled", setting="limits.cpu", limit="5", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0 stale'}
+  - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="5", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '+Inf stale'}
+  alert_rule_test:
+  - alertname: KubepodsThrottledTooLong
+    eval_time: 29m
+    exp_alerts:
+    - exp_labels: {alert: "throttled", setting: "limits.cpu", limit: "5", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "A CPU limit keeps delaying the work of Deployment shop/web."
+        description: "Container c waits for a CPU limit of 5. The node cannot spare more CPU, so add replicas instead of raising the limit. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain Deployment/web -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="memory_grows", problem="memory_grows", setting="limits.memory", limit="128Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '5400 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="memory_grows", problem="memory_grows", setting="limits.memory", limit="128Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '268435456 stale'}
+  - {series: 'kubepods_alert{alert="memory_grows", problem="memory_grows", setting="limits.memory", limit="128Mi", pod="b", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '9000 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="memory_grows", problem="memory_grows", setting="limits.memory", limit="128Mi", pod="b", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '268435456 stale'}
+  alert_rule_test:
+  - alertname: KubepodsMemoryGrows
+    eval_time: 29m
+    exp_alerts:
+    - exp_labels: {alert: "memory_grows", problem: "memory_grows", setting: "limits.memory", limit: "128Mi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "The memory of container c of Deployment shop/web grows steadily."
+        description: "At this rate, it reaches a limit in 1h 30m 0s. Look for a leak. A higher limit only delays the kill. To gain time, raise limits.memory to 256Mi. Run: kubectl kubepods explain Deployment/web -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="pod_down", problem="probe_failed", setting="limits.cpu", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '4 stale'}
+  - {series: 'kubepods_alert_recommended_cores{alert="pod_down", problem="probe_failed", setting="limits.cpu", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '1 stale'}
+  - {series: 'kubepods_alert{alert="pod_down", problem="not_running", pod="b", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '1 stale'}
+  alert_rule_test:
+  - alertname: KubepodsPodDown
+    eval_time: 29m
+    exp_alerts:
+    - exp_labels: {alert: "pod_down", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "Container c of Deployment shop/web is down, or keeps failing."
+        description: "Other replicas may still work. Raise limits.cpu to 1000m. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="oom", problem="killed", cause="unknown", namespace="shop", workload_kind="Pod", workload="p", pod="p"}', values: '2 stale'}
@@ -41,7 +145,7 @@ tests:
     - exp_labels: {alert: "throttled", limit: "200m", namespace: "shop", workload_kind: "Service", workload: "web;`id`", container: "c", severity: warning}
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Service shop/web;`id`."
-        description: "Container c waits for a CPU limit of 200m, up to about 1.2s at a time. Raise the limit, or accept the delay if no client waits. Run: kubectl kubepods explain webid -n shop"
+        description: "Container c waits for a CPU limit of 200m, up to about 1.20 s at a time. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain webid -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
   - {alertname: KubepodsThrottledTooLong, eval_time: 31m}
 - interval: 1m

@@ -11,7 +11,7 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }}{{ if eq $labels.problem "killed" }} probably{{ end }} ran out of memory.'
       description: >-
         {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
-        {{- else }}The kernel killed a process at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
+        {{- else }}The kernel killed a process at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
         {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -23,7 +23,7 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps running out of memory.'
       description: >-
-        It was killed {{ $value }} times at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
+        It was killed {{ $value }} times at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
         {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -67,7 +67,7 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps restarting while it is throttled.'
       description: >-
-        It was terminated {{ $value }} times. Its CPU limit probably makes a probe fail.
+        It was terminated {{ $value }} times, probably because {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -78,10 +78,10 @@ groups:
     annotations:
       summary: 'A CPU limit keeps delaying the work of {{ $labels.namespace }}/{{ $labels.pod }}.'
       description: >-
-        Container {{ $labels.container }} waits for a CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}
+        Container {{ $labels.container }} waits for {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}
         {{- if gt $value 0.0 }}, up to about {{ $value | humanizeDuration }} at a time{{ else }} all the time{{ end }}.
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
-        Raise the limit, or accept the delay if no client waits.
+        If no client waits, you can accept the delay instead.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -102,7 +102,7 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by a memory limit.'
       description: >-
-        It rereads its files or waits for memory at a limit{{ with $labels.limit }} of {{ . }}{{ end }}.
+        It rereads its files or waits for memory at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}.
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -114,6 +114,7 @@ groups:
       summary: 'The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.'
       description: >-
         At this rate, it reaches a limit in {{ $value | humanizeDuration }}. Look for a leak. A higher limit only delays the kill.
+        {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -123,7 +124,7 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is close to a memory limit.'
       description: >-
-        Its working set stays near the limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
+        Its working set stays near {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}

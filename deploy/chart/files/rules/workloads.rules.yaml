@@ -7,44 +7,87 @@ groups:
   - alert: KubepodsOom
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by, alert,
+        pod, instance, node, recommended, leak, muted_by, alert,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        ceil(last_over_time(kubepods_alert_recommended_bytes{alert=~"oom|oom_loop", exported_namespace=""}[30m]) / 2^20)
+        (
+          ceil(last_over_time(kubepods_alert_recommended_bytes{alert=~"oom|oom_loop", exported_namespace=""}[30m]) / 2^20)
+          or 0 * last_over_time(kubepods_alert{alert=~"oom|oom_loop", exported_namespace=""}[30m])
+        ) unless ignoring (alert, recommended, leak) (
+          last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace=""}[30m])
+          unless ignoring (alert, recommended, leak) last_over_time(kubepods_alert{alert=~"oom|oom_loop", exported_namespace=""}[5m])
+        )
+      ) + max without (
+        pod, instance, node, recommended, leak, muted_by, alert,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        0.1 + 0 * last_over_time(kubepods_alert{alert=~"oom|oom_loop", exported_namespace="", leak="true"}[30m])
         or 0 * last_over_time(kubepods_alert{alert=~"oom|oom_loop", exported_namespace=""}[30m])
+      ) unless ignoring (alert, problem, cause) (
+        max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+        ) < ignoring (limit) group_left () max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+        )
       )
     labels: {severity: warning, alert: oom}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ if eq $labels.problem "killed" }} probably{{ end }} ran out of memory.'
       description: >-
         {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
-        {{- else }}The kernel killed a process at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
-        {{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{ end }}
+        {{- else }}The kernel killed a process at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
+        {{- if match "1$" (printf "%.1f" $value) }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.{{ end }}
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsOomLoop
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+        pod, instance, node, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
         ceil(last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m]) / 2^20)
         or 0 * last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
+      ) + max without (
+        pod, instance, node, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        0.1 + 0 * last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace="", leak="true"}[5m])
+        or 0 * last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
+      ) unless ignoring (alert, problem, cause) (
+        max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
+        ) < ignoring (limit) group_left () max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
+        )
       )
     labels: {severity: critical}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} keeps running out of memory.'
       description: >-
-        It was killed at least three times at a memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
-        {{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{ end }}
+        It was killed at least three times at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
+        {{- if match "1$" (printf "%.1f" $value) }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.{{ end }}
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsPodEvicted
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+        pod, instance, node, recommended, leak, muted_by, setting,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
         last_over_time(kubepods_alert{alert="evicted", muted_by="", exported_namespace=""}[30m])
@@ -61,134 +104,221 @@ groups:
   - alert: KubepodsPodDown
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by, problem,
+        pod, instance, node, recommended, leak, muted_by, problem, setting,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        last_over_time(kubepods_alert{alert="pod_down", muted_by="", exported_namespace=""}[30m])
+        round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="pod_down", muted_by="", exported_namespace="", setting="limits.cpu"}[30m]))
+        or 0 * last_over_time(kubepods_alert{alert="pod_down", muted_by="", exported_namespace=""}[30m])
       )
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} is down, or keeps failing.'
       description: >-
         Other replicas may still work.
+        {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
+        {{- else if ge $value 1.0 }} Raise limits.cpu to {{ printf "%.0f" $value }}m.{{ end }}
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
 
   - alert: KubepodsRestartsWhileThrottled
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+        pod, instance, node, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        last_over_time(kubepods_alert{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m])
+        round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m]))
+        or 0 * last_over_time(kubepods_alert{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m])
+      ) unless ignoring (alert, problem, cause) (
+        max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
+        ) < ignoring (limit) group_left () max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
+        )
       )
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} keeps restarting while it is throttled.'
       description: >-
-        It was terminated {{ $value }} times. Its CPU limit probably makes a probe fail.
+        It was terminated at least twice, probably because {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
+        {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
+        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.{{ end }}
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsThrottledTooLong
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by, problem,
+        pod, instance, node, recommended, leak, muted_by, problem,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="throttled", muted_by="", exported_namespace=""}[30m]))
+        or 0 * last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""}[30m])
+      ) + max without (
+        pod, instance, node, recommended, leak, muted_by, problem,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
         last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""}[30m])
+      ) / 100 unless ignoring (alert, problem, cause) (
+        max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
+        ) < ignoring (limit) group_left () max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
+        )
       )
     labels: {severity: warning}
     annotations:
       summary: 'A CPU limit keeps delaying the work of {{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}.'
       description: >-
-        Container {{ $labels.container }} waits for a CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}
-        {{- if gt $value 0.0 }}, up to about {{ $value | humanizeDuration }} at a time{{ else }} all the time{{ end }}.
-        Raise the limit, or accept the delay if no client waits.
+        Container {{ $labels.container }} waits for {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}
+        {{- $digits := printf "%.4f" $value }}{{ if match "0000$" $digits }} all the time
+        {{- else if lt $value 1e9 }}, up to about {{ reReplaceAll `.*\.0?(\d+)(\d\d)` "$1.$2" $digits }} s at a time{{ end }}.
+        {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
+        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.{{ end }}
+        If no client waits, you can accept the delay instead.
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
 
   - alert: KubepodsCpuContention
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+        pod, instance, node, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        last_over_time(kubepods_alert{alert="cpu_contention", muted_by="", exported_namespace=""}[30m])
+        round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="cpu_contention", muted_by="", exported_namespace=""}[30m]))
+        or 0 * last_over_time(kubepods_alert{alert="cpu_contention", muted_by="", exported_namespace=""}[30m])
       )
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} keeps waiting for the CPUs of its node.'
       description: >-
         {{ if eq $labels.problem "cpu_stolen" }}The hypervisor takes them away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}
+        {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
+        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.{{ end }}
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsReclaiming
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+        pod, instance, node, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
         ceil(last_over_time(kubepods_alert_recommended_bytes{alert="reclaiming", muted_by="", exported_namespace=""}[30m]) / 2^20)
         or 0 * last_over_time(kubepods_alert{alert="reclaiming", muted_by="", exported_namespace=""}[30m])
+      ) unless ignoring (alert, problem, cause) (
+        max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+        ) < ignoring (limit) group_left () max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+        )
       )
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} is slowed down by a memory limit.'
       description: >-
-        It rereads its files or waits for memory at a limit{{ with $labels.limit }} of {{ . }}{{ end }}.
-        {{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{ end }}
+        It rereads its files or waits for memory at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}.
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsMemoryGrows
     expr: |
-      min without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+      max without (
+        pod, instance, node, recommended, leak, muted_by,
+        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+      ) (
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="memory_grows", muted_by="", exported_namespace=""}[30m]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert="memory_grows", muted_by="", exported_namespace=""}[30m])
+      ) + min without (
+        pod, instance, node, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
         last_over_time(kubepods_alert{alert="memory_grows", muted_by="", exported_namespace=""}[30m])
+      ) / 1e6 unless ignoring (alert, problem, cause) (
+        max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+        ) < ignoring (limit) group_left () max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+        )
       )
     labels: {severity: warning}
     annotations:
       summary: 'The memory of container {{ $labels.container }} of {{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} grows steadily.'
       description: >-
-        At this rate, it reaches a limit in {{ $value | humanizeDuration }}. Look for a leak. A higher limit only delays the kill.
+        At this rate, it reaches a limit in {{ printf "%.6f" $value | reReplaceAll `.*\.` "" | humanizeDuration }}. Look for a leak. A higher limit only delays the kill.
+        {{- if ge $value 1.0 }} To gain time, raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsMemoryNearLimit
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+        pod, instance, node, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
         ceil(last_over_time(kubepods_alert_recommended_bytes{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m]) / 2^20)
         or 0 * last_over_time(kubepods_alert{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m])
+      ) unless ignoring (alert, problem, cause) (
+        max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+        ) < ignoring (limit) group_left () max without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+        )
       )
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} is close to a memory limit.'
       description: >-
-        Its working set stays near the limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
-        {{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf "%.0f" $value }}Mi.{{ end }}
+        Its working set stays near {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsProblem
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+        pod, instance, node, recommended, leak, muted_by,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        last_over_time(kubepods_alert{alert="problem", muted_by="", exported_namespace=""}[30m])
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="problem", muted_by="", exported_namespace=""}[30m]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert="problem", muted_by="", exported_namespace=""}[30m])
       )
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} has the problem {{ $labels.problem }}.'
       description: >-
         The runbook says what that means.
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
         Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -292,10 +422,10 @@ groups:
   - alert: KubepodsNodeCpuContention
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+        pod, instance, node, recommended, leak, muted_by, setting,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
+        round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m]))
         or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
       )
       or last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload=""}[30m])
@@ -317,7 +447,7 @@ groups:
   - alert: KubepodsNodeMemoryStall
     expr: |
       max without (
-        pod, instance, node, setting, recommended, leak, muted_by,
+        pod, instance, node, recommended, leak, muted_by, setting,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
         ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", exported_namespace="", workload!=""}[30m]) / 2^20)

@@ -6,7 +6,7 @@ until: '(?m)^(?=.*124Mi).*exitCode:137'
 problem: oom_killed
 meanwhile: [oom_killed]
 facts: [124Mi]
-says: [limits=memory=384Mi]
+says: [limits=memory=248Mi]
 never: [rollout undo]
 twin: {change: {hold 200: hold 60}, until: '(?s)\A(?=.* deleted).*ready:true', meanwhile: [oom_killed, killed]}
 cure: true

@@ -171,7 +171,7 @@ class ExplainTest {
         assertTrue(text.contains("""
  Old files take 64Mi of the pod's memory limit of 128Mi
    Evidence   Earlier containers wrote them to memory volumes, which a restart does not empty.
-   Fix        Delete them. If it needs that much, raise spec.resources.limits.memory from 128Mi to 232Mi. The value is an
+   Fix        Delete them. If it needs that much, raise spec.resources.limits.memory from 128Mi to 256Mi. The value is an
               estimate, so look again afterwards.
  """), text);
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record AlertStatus(
         Alert alert,
         AlertLabels labels,
+        ValueToSet toSet,
         boolean countsTerminations,
         double value,
         Instant last,

@@ -181,6 +181,6 @@ public final class CrowdedNode {
                 (double) victims.stream().map(Victim::state).distinct().count(),
                 true,
                 Collections.min(courses, Comparator.comparing(Course::quietFor)).quietFor());
-        return new Harm.Lasting(first.trigger(), labels, "", first.severity(), SpecLimits.NONE, course);
+        return new Harm.Lasting(first.trigger(), labels, first.severity(), course);
     }
 }

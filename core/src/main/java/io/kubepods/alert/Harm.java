@@ -18,11 +18,30 @@ public sealed interface Harm {
     /** The pod's limits that matter. A change ends the alert. */
     SpecLimits limits();
 
+    /** True if the label {@code recommended} is missing because the node cannot spare more. */
+    boolean hasNoRoom();
+
+    default ValueToSet valueToSet() {
+        return new ValueToSet(labels().setting(), labels().recommended(), hasNoRoom());
+    }
+
     /** A problem that lasts, as it is now. */
-    record Lasting(Trigger trigger, AlertLabels labels, String podUid, int severity, SpecLimits limits, Course course)
+    record Lasting(
+            Trigger trigger,
+            AlertLabels labels,
+            String podUid,
+            int severity,
+            SpecLimits limits,
+            Course course,
+            boolean hasNoRoom)
             implements Harm {
+        /** For a harm of the node. */
+        Lasting(Trigger trigger, AlertLabels labels, int severity, Course course) {
+            this(trigger, labels, "", severity, SpecLimits.NONE, course, false);
+        }
+
         Lasting mutedByNode() {
-            return new Lasting(trigger, labels.mutedByNode(), podUid, severity, limits, course);
+            return new Lasting(trigger, labels.mutedByNode(), podUid, severity, limits, course, hasNoRoom);
         }
     }
 
@@ -33,6 +52,13 @@ public sealed interface Harm {
      * @param id that of its record
      */
     record Ended(
-            Trigger trigger, AlertLabels labels, String podUid, int severity, SpecLimits limits, long id, Instant time)
+            Trigger trigger,
+            AlertLabels labels,
+            String podUid,
+            int severity,
+            SpecLimits limits,
+            long id,
+            Instant time,
+            boolean hasNoRoom)
             implements Harm {}
 }

@@ -45,7 +45,9 @@ final class LastingAlert implements AlertMachine {
     private Instant closesAt;
     private double value;
 
-    /** Those with which it has last opened. */
+    private ValueToSet toSet = ValueToSet.NONE;
+
+    /** The labels from when the alert last opened. */
     private @Nullable AlertLabels labels;
 
     /** The latest one that this agent has seen. */
@@ -64,9 +66,7 @@ final class LastingAlert implements AlertMachine {
             closesAt = closesAt.plus(times.until(now));
             times = times.notAfter(now);
         }
-        if (pod.hasEnded()
-                || pod.hasOtherLimits(limits)
-                || (labels != null && (pod.accepts(labels.problem()) || pod.hasRecommendedRequest(labels)))) {
+        if (pod.hasEnded() || pod.hasOtherLimits(limits) || (labels != null && isFollowedOrAccepted(labels, pod))) {
             state = State.OVER;
         } else if (pod.isUnknown()) {
             state = isOpen() ? state : State.PAUSED;
@@ -75,6 +75,12 @@ final class LastingAlert implements AlertMachine {
         } else {
             onAbsent(now);
         }
+    }
+
+    private boolean isFollowedOrAccepted(AlertLabels opened, PodStatus pod) {
+        return pod.accepts(opened.problem())
+                || pod.hasRequest(opened.container(), toSet)
+                || pod.hasRequest(opened.container(), ValueToSet.of(opened));
     }
 
     private void onPresent(Harm.Lasting found, Instant now) {
@@ -89,6 +95,7 @@ final class LastingAlert implements AlertMachine {
         if (isMuted && found.course().isNews() && found.labels().mutedBy() == null) {
             open();
         }
+        toSet = toSet.update(found.valueToSet());
         value = requireNonNullElse(found.course().value(), 1.0);
         closesAt = times.goneAt(LEAST_HOLD);
     }
@@ -148,6 +155,7 @@ final class LastingAlert implements AlertMachine {
     @Override
     public void open() {
         labels = requireNonNull(harm).labels();
+        toSet = harm.valueToSet();
         state = State.FIRING;
     }
 
@@ -169,18 +177,19 @@ final class LastingAlert implements AlertMachine {
 
     @Override
     public OpenAlert series() {
-        return new OpenAlert(requireNonNull(labels), value);
+        return new OpenAlert(requireNonNull(labels), value, toSet);
     }
 
     @Override
     public @Nullable AlertStatus status() {
         Instant last = times.last().minus(course().quietFor());
         if (isOpen()) {
-            return new AlertStatus(key.alert(), requireNonNull(labels), false, value, last, lasted(), null);
+            return new AlertStatus(key.alert(), requireNonNull(labels), toSet, false, value, last, lasted(), null);
         }
         return harm == null || state != State.PENDING
                 ? null
-                : new AlertStatus(key.alert(), harm.labels(), false, value, last, lasted(), harm.trigger());
+                : new AlertStatus(
+                        key.alert(), harm.labels(), harm.valueToSet(), false, value, last, lasted(), harm.trigger());
     }
 
     @Override
@@ -197,7 +206,8 @@ final class LastingAlert implements AlertMachine {
                 times.longestGap().toSeconds(),
                 value,
                 isOpen() ? labels : null,
-                null);
+                null,
+                isOpen() ? SavedAlert.ifChanged(series()) : null);
     }
 
     /** An open alert stays open until the new agent has had the time to find the problem. */
@@ -216,6 +226,7 @@ final class LastingAlert implements AlertMachine {
         restored.limits = saved.limits();
         restored.times = saved.recurrence();
         restored.value = saved.value();
+        restored.toSet = saved.currentValue();
         boolean isRecent = saved.closesAt().plus(LONGEST_PAUSE).isAfter(now);
         restored.closesAt = isRecent ? now.plus(alert.rediscovery()) : saved.closesAt();
         return restored;

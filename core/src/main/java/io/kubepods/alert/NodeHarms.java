@@ -47,12 +47,7 @@ public final class NodeHarms {
 
     private static Harm lasting(Trigger trigger, String problem) {
         return new Harm.Lasting(
-                trigger,
-                AlertLabels.ofNode(trigger.alert(), problem, ""),
-                "",
-                trigger.leastSeverity(),
-                SpecLimits.NONE,
-                Course.UNKNOWN);
+                trigger, AlertLabels.ofNode(trigger.alert(), problem, ""), trigger.leastSeverity(), Course.UNKNOWN);
     }
 
     private static Harm ended(Trigger trigger, String cause, Termination kill) {
@@ -63,7 +58,8 @@ public final class NodeHarms {
                 trigger.leastSeverity(),
                 SpecLimits.NONE,
                 requireNonNull(kill.id()),
-                kill.time());
+                kill.time(),
+                false);
     }
 
     private static @Nullable String culprit(Termination kill) {

@@ -10,6 +10,8 @@ import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.ends.oom.OomCause;
@@ -50,7 +52,7 @@ public record PodHarms(
         for (Problem problem : problems) {
             for (Trigger trigger : Catalogue.triggers(problem.id())) {
                 if (!trigger.countsTerminations() && isHarm(problem, trigger)) {
-                    harms.add(lasting(trigger, addValues.apply(problem)));
+                    harms.add(lasting(trigger, problem, addValues.apply(problem)));
                 }
             }
         }
@@ -95,27 +97,37 @@ public record PodHarms(
         return pod == null ? PodSpec.NONE : pod.info().spec();
     }
 
-    private Harm lasting(Trigger trigger, Problem problem) {
+    private Harm lasting(Trigger trigger, Problem problem, Problem valued) {
         SpecLimits limits = SpecLimits.of(problem, spec());
-        String limit = problem.raise()
-                .filter(raise -> raise.setting().endsWith(raise.resource().limitName))
+        AlertLabels labels = labels(trigger, problem, valued, "", raisedLimit(problem, limits), false);
+        return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.course(), hasNoRoom(valued));
+    }
+
+    /** Returns the limit that the fix raises; "" if there is none. */
+    private static String raisedLimit(Problem problem, SpecLimits limits) {
+        return problem.raise()
+                .filter(Raise::isLimit)
                 .map(raise -> limits.text(raise.isOfPod()))
                 .orElse("");
-        AlertLabels labels = labels(trigger, problem, "", limit, false);
-        return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.course());
+    }
+
+    private static boolean hasNoRoom(Problem valued) {
+        return valued.steps().stream().anyMatch(Step.NoRoom.class::isInstance);
     }
 
     private Harm ended(Trigger trigger, EndProblems.Judged judged, Problem valued) {
         Termination end = judged.end();
-        Problem problem = valued.toBuilder()
+        Problem problem = judged.problem().toBuilder()
                 .container(Known.text(end.containerName()), null)
                 .build();
         boolean isLeak = problem.id().equals(OomKilled.ID) && OomKilled.suspectsLeak(end);
-        AlertLabels labels = labels(trigger, problem, cause(end), limit(end), isLeak);
         SpecLimits limits =
-                labels.cause().equals(OomCause.INNER_LIMIT.label()) ? SpecLimits.NONE : SpecLimits.of(problem, spec());
+                cause(end).equals(OomCause.INNER_LIMIT.label()) ? SpecLimits.NONE : SpecLimits.of(problem, spec());
+        String limit = trigger.alert() == Alert.RESTARTS_WHILE_THROTTLED ? raisedLimit(problem, limits) : limit(end);
+        AlertLabels labels = labels(trigger, problem, valued, cause(end), limit, isLeak);
+        int severity = (int) Math.ceil(judged.severity());
         return new Harm.Ended(
-                trigger, labels, uid, (int) Math.ceil(judged.severity()), limits, requireNonNull(end.id()), end.time());
+                trigger, labels, uid, severity, limits, requireNonNull(end.id()), end.time(), hasNoRoom(valued));
     }
 
     private static String cause(Termination end) {
@@ -138,8 +150,11 @@ public record PodHarms(
                 : "";
     }
 
-    private AlertLabels labels(Trigger trigger, Problem problem, String cause, String limit, boolean isLeak) {
-        Optional<Edit> edit = problem.edits().stream().findFirst().filter(each -> each.container() == null);
+    private AlertLabels labels(
+            Trigger trigger, Problem problem, Problem valued, String cause, String limit, boolean isLeak) {
+        Optional<String> raised =
+                problem.raise().filter(raise -> problem.raisesFirst()).map(Raise::setting);
+        Optional<Edit> edit = valued.edits().stream().findFirst().filter(each -> each.container() == null);
         return new AlertLabels(
                 trigger.alert().label(),
                 namespace,
@@ -148,7 +163,7 @@ public record PodHarms(
                 problem.id(),
                 cause,
                 limit,
-                edit.map(Edit::field).orElse(""),
+                edit.map(Edit::field).or(() -> raised).orElse(""),
                 edit.map(Edit::to).orElse(""),
                 isLeak,
                 pod == null ? new Workload("Pod", name) : pod.workload(),

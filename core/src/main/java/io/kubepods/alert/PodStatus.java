@@ -35,14 +35,14 @@ record PodStatus(@Nullable Pod pod, boolean isDeleted, boolean isUnknown) {
         return pod != null && !isDeleted && limits.differFrom(pod.info().spec());
     }
 
-    /** True if the pod was resized to the CPU request that an alert recommends. */
-    boolean hasRecommendedRequest(AlertLabels labels) {
+    /** True if the container was resized to this CPU request. */
+    boolean hasRequest(String container, ValueToSet value) {
         return pod != null
-                && labels.setting().equals(Resource.CPU.requestName)
-                && labels.recommended()
+                && value.setting().equals(Resource.CPU.requestName)
+                && value.text()
                         .equals(QuantityText.milliCpu(pod.info()
                                 .spec()
-                                .container(labels.container())
+                                .container(container)
                                 .requests()
                                 .cpuMillis()));
     }

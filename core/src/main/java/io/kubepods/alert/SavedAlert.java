@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * An {@link AlertMachine} in the state file. A new component must be nullable.
  *
  * @param labels null unless the alert is open
+ * @param toSet null unless it differs from the labels of an open alert
  * @param counted null for a problem that lasts, and in the files of older agents
  */
 public record SavedAlert(
@@ -21,7 +22,8 @@ public record SavedAlert(
         long longestGapSeconds,
         double value,
         @Nullable AlertLabels labels,
-        @Nullable Counted counted) {
+        @Nullable Counted counted,
+        @Nullable ValueToSet toSet) {
 
     /** @param detail the container for the terminations of a pod, and otherwise {@link AlertKey#detail} */
     public record Key(String alert, String namespace, String pod, String detail, boolean countsTerminations) {}
@@ -33,6 +35,17 @@ public record SavedAlert(
      * @param state the name of a {@link TerminationAlert.State}
      */
     public record Counted(List<Long> ids, Instant until, int rounds, String state) {}
+
+    static @Nullable ValueToSet ifChanged(OpenAlert alert) {
+        return alert.toSet().equals(ValueToSet.of(alert.labels())) ? null : alert.toSet();
+    }
+
+    ValueToSet currentValue() {
+        if (toSet != null) {
+            return toSet;
+        }
+        return labels == null ? ValueToSet.NONE : ValueToSet.of(labels);
+    }
 
     Recurrence recurrence() {
         return new Recurrence(last, Duration.ofSeconds(lastedSeconds), Duration.ofSeconds(longestGapSeconds));

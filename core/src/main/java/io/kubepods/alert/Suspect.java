@@ -4,17 +4,20 @@ import static java.util.Objects.requireNonNull;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.measure.node.Consumption;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.kubelet.Workload;
+import io.kubepods.sizing.CulpritValues;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,14 +103,7 @@ record Suspect(String name, Resource resource, List<Consumption> parts) {
                         && !requireNonNull(each.pod()).workload().equals(pod.workload()));
         Resources now = pod.info().spec().container(largest.name()).resources();
         long limit = resource.limit(now);
-        long used = Math.min(limit > 0 ? limit : Long.MAX_VALUE, Math.round(largest.amount()));
-        // A higher CPU request would give it even more of this node. A lower memory limit would kill it.
-        boolean isCpu = resource == Resource.CPU;
-        long value = isCpu
-                ? Math.max(resource.request(now), resource.roundDown(used / 2))
-                : Math.min(limit > 0 ? limit : Long.MAX_VALUE, resource.roundUp(used));
-        boolean isChange = value > 0 && (isCpu ? value != limit : value > resource.request(now));
-        String setting = isCpu ? resource.limitName : resource.requestName;
+        Optional<ResourceSetting> fix = CulpritValues.of(resource, now, Math.round(largest.amount()));
         return new AlertLabels(
                 alert.label(),
                 pod.namespace(),
@@ -116,8 +112,8 @@ record Suspect(String name, Resource resource, List<Consumption> parts) {
                 problem,
                 "workload",
                 limit > 0 && !areSeveralJobs ? text(limit) : "",
-                isChange ? setting : "",
-                isChange ? text(value) : "",
+                fix.map(ResourceSetting::name).orElse(""),
+                fix.map(each -> text(each.recommended())).orElse(""),
                 false,
                 areSeveralJobs ? new Workload("Job", "") : pod.workload(),
                 pod.info().labels(),

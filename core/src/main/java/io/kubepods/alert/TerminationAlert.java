@@ -43,7 +43,9 @@ final class TerminationAlert implements AlertMachine {
     private SpecLimits limits = SpecLimits.NONE;
     private Instant closesAt = Instant.EPOCH;
 
-    /** Those with which it has last opened. */
+    private ValueToSet toSet = ValueToSet.NONE;
+
+    /** The labels from when the alert last opened. */
     private @Nullable AlertLabels labels;
 
     /** The newest termination, if it may open the alert now. */
@@ -73,7 +75,7 @@ final class TerminationAlert implements AlertMachine {
                 && !areDifferent(limit, harm.labels().limit());
     }
 
-    /** A missing label differs from none. */
+    /** True only if both labels are set and differ. */
     private static boolean areDifferent(String label, String other) {
         return !label.isEmpty() && !other.isEmpty() && !label.equals(other);
     }
@@ -99,7 +101,7 @@ final class TerminationAlert implements AlertMachine {
             closesAt = Recurrence.max(closesAt, now.plus(GRACE));
             return;
         }
-        // Records that are still kept, but are no harms, are accepted, cured, or an hour old.
+        // Reset if all counted terminations are accepted, cured or expired.
         if (pod.hasOtherLimits(limits) || (harms.isEmpty() && tally.hasRecords())) {
             reset();
         }
@@ -110,6 +112,7 @@ final class TerminationAlert implements AlertMachine {
                 count(harm);
                 hasNews |= !harm.time().isBefore(since);
             }
+            toSet = toSet.update(harm.valueToSet());
         }
         if (hasNews) {
             state = isOpen() ? State.UNSCRAPED : State.PENDING;
@@ -208,6 +211,7 @@ final class TerminationAlert implements AlertMachine {
     @Override
     public void open() {
         labels = requireNonNull(candidate).labels();
+        toSet = candidate.valueToSet();
         state = State.UNSCRAPED;
     }
 
@@ -228,7 +232,7 @@ final class TerminationAlert implements AlertMachine {
 
     @Override
     public OpenAlert series() {
-        return new OpenAlert(requireNonNull(labels), tally.count());
+        return new OpenAlert(requireNonNull(labels), tally.count(), toSet);
     }
 
     @Override
@@ -236,13 +240,21 @@ final class TerminationAlert implements AlertMachine {
         Recurrence times = tally.times();
         if (isOpen()) {
             return new AlertStatus(
-                    key.alert(), requireNonNull(labels), true, tally.count(), times.last(), times.lasted(), null);
+                    key.alert(),
+                    requireNonNull(labels),
+                    toSet,
+                    true,
+                    tally.count(),
+                    times.last(),
+                    times.lasted(),
+                    null);
         }
         return candidate == null || state != State.PENDING
                 ? null
                 : new AlertStatus(
                         key.alert(),
                         candidate.labels(),
+                        candidate.valueToSet(),
                         true,
                         tally.count(),
                         times.last(),
@@ -264,7 +276,8 @@ final class TerminationAlert implements AlertMachine {
                 times.longestGap().toSeconds(),
                 tally.count(),
                 isOpen() ? labels : null,
-                tally.save(state.name()));
+                tally.save(state.name()),
+                isOpen() ? SavedAlert.ifChanged(series()) : null);
     }
 
     static TerminationAlert restore(SavedAlert saved, Alert alert) {
@@ -283,6 +296,7 @@ final class TerminationAlert implements AlertMachine {
         }
         restored.podUid = saved.podUid();
         restored.labels = saved.labels();
+        restored.toSet = saved.currentValue();
         restored.limits = saved.limits();
         restored.closesAt = saved.closesAt();
         return restored;

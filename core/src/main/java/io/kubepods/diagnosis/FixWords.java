@@ -1,10 +1,15 @@
 package io.kubepods.diagnosis;
 
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.QuantityText;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Writes the sentences of a fix. */
 public final class FixWords {
+    public static final String ADD_REPLICAS =
+            "The node cannot spare more CPU, so add replicas instead of raising the limit.";
+
     private FixWords() {}
 
     public static String of(List<Step> steps) {
@@ -28,6 +33,10 @@ public final class FixWords {
             return change.text();
         } else if (step instanceof Raise raise) {
             return lead(raise.when()) + " " + values(raise) + ".";
+        } else if (step instanceof Step.NoRoom full) {
+            return full.resource() == Resource.CPU
+                    ? ADD_REPLICAS
+                    : "The node is too small for a higher memory limit. Use larger nodes, or let the program use less.";
         } else if (step instanceof Step.Undo undo) {
             return undo.isHealthy()
                     ? "Go back to revision " + undo.revision() + " with the command below. Before the next rollout:"
@@ -38,6 +47,13 @@ public final class FixWords {
             return revert.text();
         }
         return ((Step.SetStrategy) step).text();
+    }
+
+    static String mayNotFit(Resource resource, long left) {
+        String amount = resource == Resource.CPU
+                ? QuantityText.milliCpu(left) + " of CPU"
+                : QuantityText.measured(left) + " of memory";
+        return "The new request does not fit this node, which has " + amount + " left to request.";
     }
 
     /** The words before the setting. Released plugins find the step only if they end with "raise". */

@@ -119,9 +119,13 @@ public record Problem(
 
     /** Replaces its {@link #raise}. */
     public Problem with(Raise raise) {
+        return replaceRaise(raise);
+    }
+
+    Problem replaceRaise(Step... others) {
         return toBuilder()
                 .fix(steps.stream()
-                        .map(each -> each instanceof Raise ? raise : each)
+                        .flatMap(each -> each instanceof Raise ? Stream.of(others) : Stream.of(each))
                         .toList())
                 .build();
     }

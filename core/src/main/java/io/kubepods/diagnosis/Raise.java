@@ -74,6 +74,10 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
         return setting.endsWith(Problem.CPU) ? Resource.CPU : Resource.MEMORY;
     }
 
+    public boolean isLimit() {
+        return setting.endsWith(resource().limitName);
+    }
+
     public boolean isOfPod() {
         return setting.startsWith(OF_POD);
     }

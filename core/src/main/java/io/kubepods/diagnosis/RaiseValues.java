@@ -1,107 +1,75 @@
 package io.kubepods.diagnosis;
 
 import io.kubepods.diagnosis.checks.ends.OomKilled;
-import io.kubepods.diagnosis.checks.memory.MemoryNearLimit;
-import io.kubepods.measure.needs.Needs;
-import io.kubepods.measure.needs.PodRecommendation;
-import io.kubepods.measure.needs.Recommendation;
-import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.ResourceSetting;
-import io.kubepods.model.kubelet.NodeStatus;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
-import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.sizing.Advisor;
+import io.kubepods.sizing.Field;
+import io.kubepods.sizing.Fix;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the values for the {@link Raise} in a problem's fix. */
+/** Puts the values from {@code sizing} into the {@link Raise} of a problem's fix. */
 public final class RaiseValues {
     private RaiseValues() {}
 
-    /** Takes those of the advice, or else an estimate. */
-    public static Problem addTo(Problem problem, @Nullable PodRecommendation ofPod, PodSpec spec, NodeStatus node) {
+    /** @param pod null if the API does not have it */
+    public static Problem addTo(Problem problem, Advisor advisor, String namespace, String name, @Nullable Pod pod) {
         Raise raise = problem.raise().orElse(null);
-        if (raise == null
-                || (problem.id().equals(MemoryNearLimit.ID) && !raise.edits().isEmpty())) {
+        if (raise == null) {
             return problem;
         }
-        List<Recommendation> advice = ofPod == null ? List.of() : ofPod.containers();
-        List<Edit> edits = advice.stream()
-                .filter(each -> !each.isOfShortRuns()
-                        && (problem.container() == null || each.container().equals(problem.container())))
-                .flatMap(each -> Stream.concat(
-                        raises(raise, problem.container() == null ? List.of() : each.settings(), ResourceSetting::name),
-                        raises(raise, each.podSettings(), ResourceSetting::nameInPod)))
-                .distinct()
+        // The advice lacks a value for an OOM kill only if its limit is out of date.
+        boolean mayEstimate = needsEstimate(problem, raise) && !problem.id().equals(OomKilled.ID);
+        return with(problem, raise, advisor.fix(field(problem, raise), namespace, name, pod, mayEstimate));
+    }
+
+    /** For the plugin, which knows only the spec. */
+    public static Problem estimated(Problem problem, PodSpec spec) {
+        boolean isKill = problem.id().equals(OomKilled.ID);
+        return problem.raise()
+                .filter(raise -> needsEstimate(problem, raise))
+                .map(raise -> with(problem, raise, Fix.estimate(field(problem, raise), spec, isKill)))
+                .orElse(problem);
+    }
+
+    private static boolean needsEstimate(Problem problem, Raise raise) {
+        return problem.raisesFirst() && raise.edits().isEmpty();
+    }
+
+    private static Field field(Problem problem, Raise raise) {
+        return new Field(problem.container(), raise.resource(), raise.isLimit(), raise.isOfPod());
+    }
+
+    private static Problem with(Problem problem, Raise raise, Fix fix) {
+        return switch (fix.status()) {
+            case MEASURED -> withValues(problem, raise, fix, Raise.Source.ADVICE);
+            case ESTIMATED -> withValues(problem, raise, fix, Raise.Source.ESTIMATE);
+            case NO_ROOM -> problem.replaceRaise(new Step.NoRoom(raise.resource()));
+            case NOT_YET ->
+                problem.time() == null && needsEstimate(problem, raise)
+                        ? problem.with(raise.with(List.of(), Raise.Source.NOT_YET))
+                        : problem;
+            case UNKNOWN -> problem;
+        };
+    }
+
+    private static Problem withValues(Problem problem, Raise raise, Fix fix, Raise.Source source) {
+        List<Edit> edits = Stream.concat(
+                        fix.settings().stream().map(each -> edit(each.name(), each)),
+                        fix.podSettings().stream().map(each -> edit(each.nameInPod(), each)))
                 .toList();
-        if (raise.isAmong(edits)) {
-            boolean isStep = advice.stream()
-                    .filter(each -> each.container().equals(problem.container()))
-                    .map(each -> raise.setting().endsWith(raise.resource().limitName)
-                            ? each.limit(raise.resource())
-                            : each.request(raise.resource()))
-                    .anyMatch(each -> each.reason().isStep());
-            return problem.with(raise.with(edits, isStep ? Raise.Source.ESTIMATE : Raise.Source.ADVICE));
-        }
-        if (!raise.edits().isEmpty()) {
-            return problem;
-        }
-        boolean needsTime = advice.isEmpty() && problem.time() == null && problem.raisesFirst();
-        return estimated(
-                needsTime ? problem.with(raise.with(List.of(), Raise.Source.NOT_YET)) : problem,
-                spec,
-                node.capacity().cpuMillis());
+        Raise valued = raise.with(edits, source);
+        return fix.leftToRequest() == null
+                ? problem.with(valued)
+                : problem.replaceRaise(
+                        valued, new Step.Advice(FixWords.mayNotFit(raise.resource(), fix.leftToRequest())));
     }
 
-    private static Stream<Edit> raises(
-            Raise raise, List<ResourceSetting> settings, Function<ResourceSetting, String> name) {
-        return settings.stream()
-                .filter(each -> each.resource() == raise.resource() && each.change() == ResourceSetting.Change.RAISE)
-                .map(each -> Edit.of(
-                        name.apply(each),
-                        each.now() < 0 ? null : each.text(each.now()),
-                        each.text(each.recommended())));
-    }
-
-    /**
-     * For a limit that has no advice, as in a container's first ten minutes. An OOM kill lacks advice only if its limit is out of date.
-     *
-     * @param nodeMillis the node's CPUs; not positive if unknown
-     */
-    public static Problem estimated(Problem problem, PodSpec spec, long nodeMillis) {
-        return problem.id().equals(OomKilled.ID) ? problem : withNextStep(problem, spec, nodeMillis);
-    }
-
-    /** Like {@link #estimated}, but also after an OOM kill. */
-    public static Problem withNextStep(Problem problem, PodSpec spec, long nodeMillis) {
-        Raise raise = problem.raise().orElse(null);
-        if (raise == null || !problem.raisesFirst() || !raise.setting().endsWith(raise.resource().limitName)) {
-            return problem;
-        }
-        long now = raise.resource()
-                .limit(
-                        raise.isOfPod()
-                                ? spec.podLevel()
-                                : spec.container(String.valueOf(problem.container()))
-                                        .resources());
-        Edit step = now <= 0 ? null : nextStep(raise, now, nodeMillis);
-        return step == null ? problem : problem.with(raise.with(List.of(step), Raise.Source.ESTIMATE));
-    }
-
-    /** Returns null if the node has no more CPUs. Below one core, even a single thread can be throttled. */
-    private static @Nullable Edit nextStep(Raise raise, long now, long nodeMillis) {
-        Resource resource = raise.resource();
-        if (resource == Resource.CPU) {
-            long next = now < Resource.CORE ? Resource.CORE : resource.roundLimit(2 * now);
-            next = nodeMillis > 0 ? Math.min(next, resource.roundDown(nodeMillis)) : next;
-            return next <= now
-                    ? null
-                    : Edit.of(raise.setting(), QuantityText.milliCpu(now), QuantityText.milliCpu(next));
-        }
+    private static Edit edit(String field, ResourceSetting setting) {
         return Edit.of(
-                raise.setting(),
-                QuantityText.bytes(now),
-                QuantityText.bytes(resource.roundLimit(Needs.raisedAfterKill(now, false))));
+                field, setting.now() < 0 ? null : setting.text(setting.now()), setting.text(setting.recommended()));
     }
 }

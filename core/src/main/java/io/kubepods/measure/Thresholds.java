@@ -28,10 +28,18 @@ public record Thresholds(Duration delay, double memory, boolean isOwnDelay, List
     /** A container that is throttled for longer counts as always at its limit. */
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
 
+    /** The warning begins this far below the threshold. Up to this much of the working set may be cache. */
+    public static final double MEMORY_MARGIN = 0.05;
+
     private static final Pattern PERCENT = Pattern.compile("([5-9]\\d(?:\\.\\d{1,3})?|100) ?%");
 
     public Thresholds(Duration delay, double memory) {
         this(delay, memory, false, List.of());
+    }
+
+    /** The share of a memory limit from which the memory without cache is a warning. */
+    public double memoryWarning() {
+        return memory - MEMORY_MARGIN;
     }
 
     /** Applies the pod's annotations. */

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param name that of the rule, such as KubepodsOom
  * @param state {@link #OPEN}, {@link #PENDING} or {@link #NONE}
  * @param pod null for the node. The namespace is then that of the culprit, if it has one
- * @param limit as in the alert's labels, like {@code setting}, {@code recommended} and {@code culprit}
+ * @param limit as in the alert's labels, like {@code setting} and {@code culprit}
+ * @param recommended today's value for the setting
  * @param last when the harm last happened
  */
 public record AlertReport(

@@ -9,7 +9,6 @@ import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.readers.Extra;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.IncidentReport;
@@ -20,6 +19,7 @@ import io.kubepods.report.TerminationReport;
 import io.kubepods.report.reporter.AdviceReporter;
 import io.kubepods.report.reporter.AlertReporter;
 import io.kubepods.report.reporter.IncidentReporter;
+import io.kubepods.report.reporter.NodeDiagnosis;
 import io.kubepods.report.reporter.NodeReporter;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class Reports {
         return sampler.sample(
                 Extra.OF_DIAGNOSIS,
                 model -> NodeReporter.report(
-                        model, oomTotals(), ends(), this::pod, currentAlerts().open(), now()));
+                        diagnosis(), oomTotals(), currentAlerts().open()));
     }
 
     public AdviceReport advice() {
@@ -63,9 +63,14 @@ public final class Reports {
         return sampler.oomLedger(ledger -> ledger.totals(parts.model.shownSlices()));
     }
 
+    /** Call within {@link NodeSampler#sample}. */
+    public NodeDiagnosis diagnosis() {
+        return new NodeDiagnosis(parts.model, parts.advisor, ends(), this::pod, now());
+    }
+
     /** Returns the problems to export. Call within {@link NodeSampler#sample}. */
     public List<OngoingProblem> problems() {
-        return parts.problems.update(parts.model, ends(), now(), parts.clock.getAsLong());
+        return parts.problems.update(diagnosis(), parts.clock.getAsLong());
     }
 
     /** Returns the alerts to export. Call after {@link #problems}, within the same sample. */
@@ -119,11 +124,7 @@ public final class Reports {
         Pod pod = pod(end.podUid());
         return sampler.recentSample(UsageObserver.MINUTE_NANOS, model -> {
             parts.advisor.update(parts.clock.getAsLong());
-            return RaiseValues.addTo(
-                    problem,
-                    model.recommendation(end.namespace(), end.pod()),
-                    pod == null ? PodSpec.NONE : pod.info().spec(),
-                    model.node().get(0).status());
+            return RaiseValues.addTo(problem, parts.advisor, end.namespace(), end.pod(), pod);
         });
     }
 

@@ -17,6 +17,7 @@ import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.sizing.EndedInstances.Ended;
 import io.kubepods.sizing.PodAdvisor.Inputs;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +74,6 @@ public final class Advisor {
         this.reader = new NeedsReader(model, reader, runtimes);
         this.terminations = terminations;
         kills = new KnownKills(model, terminations);
-        model.findEarlyAdviceWith(this::recommendEarly);
     }
 
     /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
@@ -154,14 +155,23 @@ public final class Advisor {
         }
     }
 
-    /** Includes the CPU limits of throttled containers that were not observed for ten minutes yet. */
-    private @Nullable PodRecommendation recommendEarly(PodState state) {
-        Pod pod = state.pod();
-        if (pod == null) {
-            return null;
+    /**
+     * Returns the values that raise this field, from the pod's recommendation if it has them. Call after {@link #update}.
+     *
+     * @param pod null if the API does not have it
+     * @param mayEstimate false if the problem may be of an earlier limit
+     */
+    public Fix fix(Field field, String namespace, String name, @Nullable Pod pod, boolean mayEstimate) {
+        PodSpec spec = pod == null ? PodSpec.NONE : pod.info().spec();
+        Optional<PodRecommendation> advice = Optional.ofNullable(model.recommendation(namespace, name));
+        Fix fix = advice.flatMap(each -> Fix.from(each, field, spec)).orElse(null);
+        if (fix == null && pod != null && mayEstimate && Fix.canEstimate(field, spec)) {
+            fix = new PodAdvisor(model, reader, kills, room).estimate(field, pod, updatedAt);
         }
-        Inputs inputs = new Inputs(pod, model.shownContainersOf(state), 0, 0, List.of(), List.of());
-        return new PodAdvisor(model, reader, kills, room).recommend(inputs, true, updatedAt);
+        if (fix == null) {
+            return Fix.without(advice.isEmpty() ? Fix.Status.NOT_YET : Fix.Status.UNKNOWN);
+        }
+        return pod == null ? fix : fix.on(model.node().get(0), field.resource(), pod);
     }
 
     private static int countObserved(List<ContainerState> containers) {
@@ -272,7 +282,7 @@ public final class Advisor {
                     killedRunsOf.getOrDefault(workload, List.of()));
             Result result = before.get(pod.uid());
             if (result == null || isOfAll || !result.inputs.equals(inputs)) {
-                Result computed = new Result(inputs, advisor.recommend(inputs, false, now));
+                Result computed = new Result(inputs, advisor.recommend(inputs, now));
                 result = result != null && result.equals(computed) ? result : computed; // the new one dies young
             }
             results.put(pod.uid(), result);

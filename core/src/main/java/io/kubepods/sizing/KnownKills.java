@@ -8,6 +8,7 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.cgroup.MemoryEvents;
 import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.ContainerState;
@@ -104,11 +105,18 @@ final class KnownKills {
         if (podLimit != ABSENT && podKilledAt >= Resource.MEMORY.limit(advised.podLevel())) {
             heldByPod.add(Resource.MEMORY);
         }
-        return observedNeeds.afterKill(
-                killedAt,
-                Resource.MEMORY.limit(advised.container(name).resources()),
-                killsBelow(pod, OomCause.CONTAINER_LIMIT, killedAt)
-                        .anyMatch(oom -> oom.container().equals(name)));
+        boolean isAtCurrentLimit = killedAt != ABSENT
+                && killedAt >= Resource.MEMORY.limit(advised.container(name).resources());
+        return isAtCurrentLimit
+                ? observedNeeds.afterKill(FirstEstimate.of(Resource.MEMORY, killedAt))
+                : observedNeeds.withMemoryDoubted(Basis.Kind.KILLED);
+    }
+
+    boolean hasEndedWhileThrottled(Pod pod, String name) {
+        return terminations.all().stream()
+                .filter(end -> end.podUid().equals(pod.uid()))
+                .flatMap(end -> end.containers().stream())
+                .anyMatch(each -> each.container().equals(name) && each.wasThrottled());
     }
 
     /** What the processes of the container had shown before its last OOM kill. */
@@ -121,30 +129,6 @@ final class KnownKills {
                 .map(Measurements::runtimeOrUnknown)
                 .filter(RuntimeFacts::isProven)
                 .findFirst();
-    }
-
-    /** True if its workload was killed at a lower limit in spec.resources. */
-    boolean hasKillBelowLimitOf(Pod pod) {
-        long limit = Resource.MEMORY.limit(pod.info().spec().podLevel());
-        return killsBelow(pod, OomCause.POD_LIMIT, limit).findAny().isPresent();
-    }
-
-    private Stream<OomIncident> killsBelow(Pod pod, OomCause cause, long limit) {
-        return ooms.stream()
-                .filter(oom ->
-                        oom.cause() == cause && asInSpec(oom.limitBytes(), limit) < limit && isOfWorkload(oom, pod));
-    }
-
-    /** An incident outlives its pod, and has only its name. Counting the dashes keeps "cart" apart from "cart-api". */
-    private static boolean isOfWorkload(OomIncident oom, Pod pod) {
-        boolean isReplica =
-                oom.pod().startsWith(pod.workload().name() + "-") && dashes(oom.pod()) == dashes(pod.name());
-        return oom.namespace().equals(pod.namespace())
-                && (isReplica || oom.pod().equals(pod.name()));
-    }
-
-    private static long dashes(String name) {
-        return name.chars().filter(each -> each == '-').count();
     }
 
     /**

@@ -7,22 +7,26 @@ import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.linux.procfs.RuntimeFinder;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.CpuShortfall;
 import io.kubepods.measure.needs.MemoryObserver;
 import io.kubepods.measure.needs.Needs;
+import io.kubepods.measure.needs.Needs.Need;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.throttling.ContainerCpu;
 import io.kubepods.measure.throttling.ContentionDelay;
+import io.kubepods.measure.throttling.DelayedMinutes;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.runtime.RuntimeFacts;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Finds the {@link Needs} of one instance of a container, with what only its processes and its pod's cgroup show. */
 final class NeedsReader {
@@ -63,9 +67,25 @@ final class NeedsReader {
 
     /** Call after a sample of the node. */
     Needs ofRunning(ContainerState container, long now) {
+        return ofRunning(container, isHeldBack(container), now);
+    }
+
+    /** @param isHeldBack true if throttling should raise its limit */
+    Needs ofRunning(ContainerState container, boolean isHeldBack, long now) {
         findRuntime(container, now);
         Cgroup pod = container.pod().cgroup();
-        return needs(container, (pod == null ? container.cgroup() : pod).sample());
+        return needs(container, isHeldBack, (pod == null ? container.cgroup() : pod).sample());
+    }
+
+    /** True if a CPU limit keeps delaying the container. All throttling makes a job take longer. */
+    boolean isHeldBack(ContainerState container) {
+        Pod pod = container.pod().pod();
+        double threshold = model.thresholds.of(pod).delay().toMillis() / 1e3;
+        return Advisor.isJob(pod)
+                || Stream.of(container.cpu().ownDelay(), container.cpu().delayByPod())
+                        .filter(Objects::nonNull)
+                        .anyMatch(
+                                delay -> delay.isAtLimit() || new DelayedMinutes(delay.minutes(), threshold).recurs());
     }
 
     /** The pod's cgroup has seen the container's last second too. */
@@ -73,7 +93,7 @@ final class NeedsReader {
         MemoryObserver memory = container.observer().memory();
         Cgroup pod = container.pod().cgroup();
         if (pod == null) {
-            return needs(container, container.cgroup().sample());
+            return needs(container, isHeldBack(container), container.cgroup().sample());
         }
         reader.readInto(sample, pod, AT_END, now);
         boolean isAloneInJob = isJob && isAlone(container);
@@ -85,7 +105,7 @@ final class NeedsReader {
                 hitsOfPod + container.cgroup().sample().limitHits(),
                 isAloneInJob ? sample.coldCache() : 0,
                 sample.single(CgroupFile.MEMORY_PEAK));
-        return needs(container, sample);
+        return needs(container, isHeldBack(container), sample);
     }
 
     private static boolean isAlone(ContainerState container) {
@@ -103,7 +123,7 @@ final class NeedsReader {
         }
     }
 
-    private Needs needs(ContainerState container, CgroupSample ofPod) {
+    private Needs needs(ContainerState container, boolean isHeldBack, CgroupSample ofPod) {
         PodSpec spec = container.pod().spec();
         UsageObserver observer = container.observer();
         if (observer.runtime() == null && spec.container(container.name()).isMemoryLimitInEnv()) {
@@ -117,7 +137,12 @@ final class NeedsReader {
                 ? settings
                 : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
         Resources now = withPodsMemoryLimit(spec, container.name());
-        Needs measured = observer.needs(now, shortfall(container), own, isCacheUseKnown);
+        Needs measured = observer.needs(now, shortfall(container, isHeldBack), own, isCacheUseKnown);
+        measured = measured.withLimit(
+                Resource.MEMORY, memoryLimit(container, measured.memoryLimit(), Resource.MEMORY.limit(now)));
+        if (container.cpu().isAtLimit()) {
+            measured = SpareCpu.cap(measured, model, container.pod().pod(), container.name());
+        }
         Needs needs = RuntimeNeeds.add(measured, runtime, now, observer.memory().peakWithoutCache());
         if (container.forecast() != null) {
             return needs.withMemoryDoubted(Basis.Kind.MEMORY_GROWS);
@@ -125,14 +150,35 @@ final class NeedsReader {
         return hasLeftovers(container, ofPod) ? needs.withMemoryDoubted(Basis.Kind.TMPFS_LEFT_BEHIND) : needs;
     }
 
-    private CpuShortfall shortfall(ContainerState container) {
+    private Need memoryLimit(ContainerState container, Need measured, long now) {
+        if (now <= 0 || measured.amount() <= 0) {
+            return measured;
+        }
+        if (measured.amount() > now && measured.basis().kind().isLowerBound()) {
+            return measured.withAmount(Math.max(measured.amount(), FirstEstimate.of(Resource.MEMORY, now)));
+        }
+        if (container.forecast() != null && container.forecast().isWarning()) {
+            return measured.withAmount(Math.min(measured.amount(), now)); // a margin would soon be used up
+        }
+        Thresholds thresholds = model.thresholds.of(container.pod().pod());
+        if (thresholds.memory() >= Thresholds.DEFAULT.memory()) {
+            return measured;
+        }
+        // The usual margin leaves too little room for a lower threshold, so the alert would return.
+        long held = container.observer().memory().peakWithoutCache();
+        long enough = Math.round(held / (thresholds.memoryWarning() - Thresholds.MEMORY_MARGIN));
+        return measured.atLeast(
+                held >= thresholds.memoryWarning() * now ? enough : Math.min(enough, now), Basis.Kind.MEMORY_NEED);
+    }
+
+    private CpuShortfall shortfall(ContainerState container, boolean isHeldBack) {
         ContainerCpu cpu = container.cpu();
         double delay = cpu.contentionDelay().recurringSeconds();
         Pod pod = container.pod().pod();
         boolean matters =
                 delay >= ContentionDelay.threshold(model.thresholds.of(pod).delay()) && !Advisor.isJob(pod);
         double bursts = cpu.burstCores() > 0 ? cpu.burstCores() : cpu.recentBurstCores();
-        return new CpuShortfall(container.throttledAt(), bursts, cpu.isAtLimit(), matters ? delay : 0);
+        return new CpuShortfall(isHeldBack ? container.throttledAt() : 0, bursts, cpu.isAtLimit(), matters ? delay : 0);
     }
 
     /** The kubelet gives a container without a memory limit that of spec.resources. */

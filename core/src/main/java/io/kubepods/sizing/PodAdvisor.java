@@ -10,6 +10,7 @@ import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.NodeState;
+import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
@@ -53,9 +54,8 @@ final class PodAdvisor {
         this.room = room;
     }
 
-    /** @param isEarly true to add a CPU limit for each throttled container, however short its observation */
     @Nullable
-    PodRecommendation recommend(Inputs inputs, boolean isEarly, long now) {
+    PodRecommendation recommend(Inputs inputs, long now) {
         Pod pod = inputs.pod;
         List<ContainerState> running = inputs.running;
         PodSpec spec = pod.info().spec();
@@ -77,11 +77,9 @@ final class PodAdvisor {
             Needs needs = Needs.UNKNOWN;
             if (container != null && container.observer().isEnough()) {
                 needs = reader.ofRunning(container, now);
-                if (container.isHeldByPod() && !hasBusySidecar) {
+                if (container.isHeldByPod() && reader.isHeldBack(container) && !hasBusySidecar) {
                     heldByPod.add(Resource.CPU);
                 }
-            } else if (container != null && isEarly) {
-                needs = reader.ofRunning(container, now).onlyThrottledLimit();
             }
             needs = kills.addTo(withEnded(needs, inputs, name, container, now), spec, pod, name, container, heldByPod);
             for (Pod run : inputs.killedRuns) {
@@ -95,7 +93,7 @@ final class PodAdvisor {
             needs = trend == null ? needs : needs.withGrowth(trend.bytesPerSecond());
             boolean isNew = container != null && container.cgroup().isSeenFromBirth();
             if (needs.equals(Needs.UNKNOWN) && isNew && pod.restarts(name) >= CRASH_LOOP) {
-                needs = reader.ofRunning(Objects.requireNonNull(container), now).onlyThrottledLimit();
+                needs = early(new Field(name, Resource.CPU, true, false), pod, container, now);
             }
             for (Ended each : inputs.ended) {
                 if (each.isLike(pod, name)
@@ -108,7 +106,7 @@ final class PodAdvisor {
                 sizer = sizer != null
                         ? sizer
                         : new PodSizer(spec, room.of(pod), node.memory().total());
-                sizer.setKillBelowLimit(kills.hasKillBelowLimitOf(pod));
+
                 sizer.add(
                         name,
                         hasBusySidecar ? needs.withoutCpu(Basis.Kind.HAS_PROBLEM) : needs,
@@ -117,6 +115,37 @@ final class PodAdvisor {
             }
         }
         return sizer == null ? null : sizer.result(pod.namespace(), pod.name(), pod.workload());
+    }
+
+    /** For a limit that the pod's recommendation does not raise, as in a container's first ten minutes. */
+    Fix estimate(Field field, Pod pod, long now) {
+        PodState state = model.findPod(pod.uid());
+        String name = Objects.requireNonNullElse(field.container(), "");
+        ContainerState container = state == null ? null : named(model.shownContainersOf(state), name);
+        Needs needs = early(field, pod, container, now);
+        if (field.resource() == Resource.CPU && needs.cpuLimit().amount() <= 0) {
+            needs = withFirstCpuLimit(needs, field, pod);
+        }
+        return Fix.estimate(field, pod.info().spec(), needs, room.of(pod));
+    }
+
+    /** What a container shows about one limit before it was observed for long. */
+    private Needs early(Field field, Pod pod, @Nullable ContainerState container, long now) {
+        long limit = field.in(pod.info().spec());
+        Needs needs = container == null || limit <= 0
+                ? Needs.UNKNOWN
+                : reader.ofRunning(container, true, now).onlyRaisedLimit(field.resource(), limit);
+        // Each short run would give another value.
+        boolean endsThrottled = field.resource() == Resource.CPU
+                && limit > 0
+                && kills.hasEndedWhileThrottled(pod, Objects.requireNonNullElse(field.container(), ""));
+        return endsThrottled ? withFirstCpuLimit(needs, field, pod) : needs;
+    }
+
+    private Needs withFirstCpuLimit(Needs needs, Field field, Pod pod) {
+        Needs.Need limit = FirstEstimate.need(Resource.CPU, field.in(pod.info().spec()));
+        return SpareCpu.cap(
+                needs.withLimit(Resource.CPU, limit), model, pod, Objects.requireNonNullElse(field.container(), ""));
     }
 
     private static @Nullable ContainerState named(List<ContainerState> containers, String name) {

@@ -7,7 +7,6 @@ import static io.kubepods.model.kubelet.Quantities.ABSENT;
 import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Basis.Kind;
-import io.kubepods.measure.needs.CpuObserver;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.Needs.Need;
 import io.kubepods.measure.needs.PodRecommendation;
@@ -51,7 +50,6 @@ public final class PodSizer {
     private final Quantities allocatable;
     private final long memoryCapacity;
     private final Map<String, Sized> sized = new LinkedHashMap<>();
-    private boolean hasKillBelowLimit;
 
     private record Sized(
             Needs needs,
@@ -87,10 +85,6 @@ public final class PodSizer {
         sized.put(
                 name,
                 new Sized(needs, size(container, CPU, needs), size(container, MEMORY, needs), heldByPod, runtime));
-    }
-
-    void setKillBelowLimit(boolean value) {
-        hasKillBelowLimit = value;
     }
 
     private Pair size(ContainerSpec container, Resource resource, Needs needs) {
@@ -252,9 +246,7 @@ public final class PodSizer {
         Need limit = request;
         for (Sized each : sized.values()) {
             if (each.heldByPod.contains(resource)) {
-                long more = resource == CPU
-                        ? Math.max(each.needs.cpuLimit().amount(), (long) Math.ceil(CpuObserver.LEAST_RAISE * limitNow))
-                        : Needs.raisedAfterKill(limitNow, hasKillBelowLimit);
+                long more = nextPodLimit(resource, each.needs.limit(resource), limitNow);
                 limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }
             if (resource == MEMORY && exceedsPodsMemory(each)) {
@@ -279,6 +271,12 @@ public final class PodSizer {
                         raised(resource, true, limitNow, limit))
                 .filter(setting -> setting.now() != ABSENT && setting.need() > setting.now())
                 .toList();
+    }
+
+    /** A container's own CPU limit may hide how much it needs of the pod's. */
+    private static long nextPodLimit(Resource resource, Need ofContainer, long now) {
+        boolean isKnown = ofContainer.amount() > now || ofContainer.basis().kind() == Kind.NODE_SIZE;
+        return now == ABSENT || (resource == CPU && isKnown) ? ofContainer.amount() : FirstEstimate.of(resource, now);
     }
 
     private boolean exceedsPodsMemory(Sized container) {

@@ -76,7 +76,7 @@ final class RuntimeNeeds {
     }
 
     /**
-     * A fifth more may not hold the heap.
+     * Raises the limit after an OOM kill further, if it would still not hold the heap.
      *
      * @param atKill has the victim's command line, which the next instance may not have shown yet
      */
@@ -97,7 +97,7 @@ final class RuntimeNeeds {
         if (heap == null || heap.mayFollow(limitNow) || !heap.isTooLargeFor(limitNow)) {
             return needs;
         }
-        Need whole = limit.withAmount(Math.max(limit.amount(), heap.nextLimit(limitNow)));
+        Need whole = limit.withAmount(Math.max(limit.amount(), FirstEstimate.forHeap(heap, limitNow)));
         return new Needs(needs.cpuRequest(), needs.cpuLimit(), whole, whole, needs.observed());
     }
 }

@@ -15,12 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class LastingAlertTest {
     private static final Harm.Lasting HARM = new Harm.Lasting(
-            Trigger.after(Alert.RECLAIMING, 4),
-            AlertLabels.ofNode(Alert.RECLAIMING, "", ""),
-            "",
-            50,
-            SpecLimits.NONE,
-            Course.UNKNOWN);
+            Trigger.after(Alert.RECLAIMING, 4), AlertLabels.ofNode(Alert.RECLAIMING, "", ""), 50, Course.UNKNOWN);
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -48,7 +48,14 @@ class TerminationAlertTest {
             char event = input.charAt(minute);
             for (int kill = 0; kill < Character.digit(event, 10); kill++) {
                 harms.add(new Harm.Ended(
-                        Trigger.at(Alert.OOM, needed), LABELS, "", 50, SpecLimits.NONE, 10L * minute + kill, now));
+                        Trigger.at(Alert.OOM, needed),
+                        LABELS,
+                        "",
+                        50,
+                        SpecLimits.NONE,
+                        10L * minute + kill,
+                        now,
+                        false));
             }
             if (event == 'C') {
                 harms.clear();
@@ -81,7 +88,7 @@ class TerminationAlertTest {
     void aPendingAlertIsForgottenWhenItsPodAndItsRecordsAreGone() {
         PodStatus deleted = new PodStatus(null, true, false);
         TerminationAlert alert = new TerminationAlert(new AlertKey(Alert.OOM, "", "", "", ""));
-        Harm.Ended first = new Harm.Ended(Trigger.at(Alert.OOM, 3), LABELS, "", 50, SpecLimits.NONE, 1, START);
+        Harm.Ended first = new Harm.Ended(Trigger.at(Alert.OOM, 3), LABELS, "", 50, SpecLimits.NONE, 1, START, false);
         alert.update(List.of(first), PodStatus.NONE, START, START);
         assertFalse(alert.canBeForgotten(deleted, START));
 

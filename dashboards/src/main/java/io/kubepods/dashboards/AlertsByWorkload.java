@@ -4,13 +4,16 @@ import static io.kubepods.dashboards.GrafanaJson.object;
 import static io.kubepods.dashboards.rules.Queries.LONG;
 import static io.kubepods.dashboards.rules.Queries.SHORT;
 
+import io.kubepods.dashboards.rules.Queries;
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.measure.needs.Resource;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** The table of the open alerts. It joins the agents' series as workloads.rules.yaml does, so it needs no rules. */
 final class AlertsByWorkload {
     private static final String ROW = "@workload, container, alert, limit";
+    private static final String WANTED = "@, muted_by=\"\", ";
     private static final String CRITICAL = "alert=~\"oom_loop|node_oom\"";
     private static final String WARNING_OF_NODE = "node_near_eviction|oom_in_unknown_pod|agent_impaired";
     private static final String WARNING = "alert!~\"oom_loop|node_oom|node_oom_victim|" + WARNING_OF_NODE + "\"";
@@ -32,7 +35,7 @@ final class AlertsByWorkload {
                     rows(CRITICAL, SHORT),
                     rows(WARNING, LONG),
                     ROW,
-                    Table.withLabel(open("kubepods_alert", "alert=\"oom_loop\"", SHORT), "alert", "oom"),
+                    Table.withLabel(open("alert=\"oom_loop\"", SHORT), "alert", "oom"),
                     rowsOfNodes("alert=~\"" + WARNING_OF_NODE + "\"", SHORT),
                     UNKNOWN);
 
@@ -49,42 +52,48 @@ final class AlertsByWorkload {
                     Column.value(
                                     "Delay",
                                     Unit.SECONDS,
-                                    "max by (" + ROW + ") (" + open("kubepods_alert", "alert=\"throttled\"", LONG)
-                                            + ")")
+                                    "max by (" + ROW + ") (" + open("alert=\"throttled\"", LONG) + ")")
                             .mapped(object("type", "value", "options", object("0", object("text", "at limit"))))
                             .with("custom.width", 80),
                     Column.label("Limit", "limit", 80),
                     Column.sentence("Recommended", "advice")
                             .mapped(
-                                    Column.replace("^true/(.+)/(.+)$", "Look for a leak, then $1: $2"),
-                                    Column.replace("^/(.+)/(.+)$", "$1: $2"),
-                                    Column.replace("^.*/.*$", "Run kubectl kubepods explain."),
+                                    Column.replace("^\\+Inf .*$", "Add replicas. The node has no more CPU."),
+                                    Column.replace("^([1-9]\\d*) (\\S+) true .*$", "$1Mi for $2. Look for a leak."),
+                                    Column.replace("^([1-9]\\d*) (\\S+memory) .*$", "$1Mi for $2"),
+                                    Column.replace("^([1-9]\\d*) (\\S+cpu) .*$", "$1m for $2"),
+                                    Column.replace("^0 (\\S+) \\S* (.+)$", "$2 for $1"),
+                                    Column.replace("^0 .*$", "Run kubectl kubepods explain."),
                                     Column.replace("^(.+)$", "Look at node $1.")))
             .ifEmpty("No alert is open.");
 
     private AlertsByWorkload() {}
 
-    private static String open(String metric, String matchers, String range) {
-        return "last_over_time(%s{@, muted_by=\"\", %s}[%s])".formatted(metric, matchers, range);
+    private static String open(String matchers, String range) {
+        return "last_over_time(kubepods_alert{%s}[%s])".formatted(WANTED + matchers, range);
     }
 
-    /** The label advice has the recommendation of the worst replica. For an alert without a workload, it has the node. */
+    /**
+     * The label advice has the highest value to set of all replicas and limits, and then the labels of that replica: "512 limits.memory true 512Mi".
+     * The last one is for options such as -Xmx, and for older agents. For an alert without a workload, advice has the node.
+     */
     private static String rows(String alerts, String range) {
         String ofWorkloads = alerts + ", workload!=\"\"";
-        String worst = "topk by (%s) (1, %s or %s)"
+        String highest = "topk by (@workload, container, alert, cause) (1, %s or %s or 0 * %s)"
                 .formatted(
-                        ROW,
-                        open("kubepods_alert_recommended_bytes", ofWorkloads, range),
-                        open("kubepods_alert", ofWorkloads, range));
+                        Queries.toSet(Resource.CPU, WANTED + ofWorkloads, range),
+                        Queries.toSet(Resource.MEMORY, WANTED + ofWorkloads, range),
+                        open(ofWorkloads, range));
         String workloads =
-                "label_join(group by (%s, leak, setting, recommended) (%s), \"advice\", \"/\", \"leak\", \"setting\", \"recommended\")"
-                        .formatted(ROW, worst);
-        return "(group without (leak, setting, recommended) (" + workloads + ") or " + rowsOfNodes(alerts, range) + ")";
+                "label_join(count_values by (%s, setting, leak, recommended) (\"amount\", %s), \"advice\", \" \", \"amount\", \"setting\", \"leak\", \"recommended\")"
+                        .formatted(ROW, highest);
+        return "(group without (amount, setting, leak, recommended) (" + workloads + ") or "
+                + rowsOfNodes(alerts, range) + ")";
     }
 
     private static String rowsOfNodes(String alerts, String range) {
         return "group without (instance) (label_join(group by (@node, alert) (%s), \"advice\", \"\", \"instance\"))"
-                .formatted(open("kubepods_alert", alerts + ", workload=\"\"", range));
+                .formatted(open(alerts + ", workload=\"\"", range));
     }
 
     private static String unknown(String text, String condition) {

@@ -83,9 +83,7 @@ final class ClusterDashboard {
                     Rows.CONTAINERS,
                     "Throttled containers",
                     "Containers that were throttled in at least 5 % of the last minute's periods, or delayed by 100 ms."
-                            + " The delay is unknown for one that is always at its limit. If they use far less than"
-                            + " the limit, the work comes in bursts: raise the limit, or run fewer threads at once. If they use all of"
-                            + " it, raise request and limit.",
+                            + " The delay is unknown for one that is always at its limit. A high share alone does no harm. Open alerts has the limits to raise.",
                     value("Throttled", Unit.SHARE, THROTTLED),
                     value("Delay", Unit.SECONDS, DELAY),
                     value("By pod's limit", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_by_pod{@} > 0"),

@@ -47,7 +47,7 @@ class ReleasesLiveTest {
     private static final List<String> FORMATS = List.of("text", "wide", "json", "yaml");
 
     /** These agents say what they can do, and their plugins have today's package. */
-    private static final Set<String> SINCE_ABILITIES = Set.of("1ed7e784", "40012ceb", "6b058f06");
+    private static final Set<String> SINCE_ABILITIES = Set.of("1ed7e784", "40012ceb", "6b058f06", "cd7c01b8");
 
     @TempDir
     private Path directory;
@@ -91,7 +91,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06"})
+    @ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06", "cd7c01b8"})
     void aReleasedPluginReadsThisAgent(String commit) throws Exception {
 
         try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
@@ -192,7 +192,8 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06"})
+    @ValueSource(
+            strings = {"7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06", "cd7c01b8"})
     void thisPluginReadsAReleasedAgent(String commit) throws Exception {
         try (RunningJar agent = RunningJar.of(command(commit, "--demo"));
                 SimulatedCluster cluster = new SimulatedCluster(directory)) {
@@ -296,13 +297,13 @@ class ReleasesLiveTest {
 
         byte[] written = Files.readAllBytes(state);
         assertTrue(new String(written, UTF_8).contains("\"alert\":\"oom\""));
-        for (String commit :
-                List.of("7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06")) {
+        for (String commit : List.of(
+                "7c3463d", "64de99bd", "493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06", "cd7c01b8")) {
             Files.write(state, written);
             try (RunningJar agent = RunningJar.of(command(commit, flags))) {
                 assertEquals(oomCounts, counts(agent, "container_oom_kills"), commit);
                 assertEquals(ooms, records(get(agent, "oom").path("incidents")), commit);
-                if (Set.of("493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06")
+                if (Set.of("493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06", "cd7c01b8")
                         .contains(commit)) {
                     assertEquals(ends, records(get(agent, "terminations").path("terminations")));
                     assertEquals(endCounts, counts(agent, "(container_terminations|pod_evictions)"));
@@ -312,8 +313,9 @@ class ReleasesLiveTest {
     }
 
     /** Each agent adds a kill to the same alert. There are more kills than a container keeps timelines. */
-    @Test
-    void anAlertSurvivesARollbackAndTheNextUpgrade() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"6b058f06", "cd7c01b8"})
+    void anAlertSurvivesARollbackAndTheNextUpgrade(String commit) throws Exception {
         PlainNode node = nodeWithOnePod();
         String[] flags = Stream.concat(
                         Stream.of(node.flags()), Stream.of("--state.file=" + directory.resolve("state.json")))
@@ -321,7 +323,7 @@ class ReleasesLiveTest {
         List<String> before = List.of();
         int kills = 6;
         for (List<String> command :
-                List.of(RunningJar.command(flags), command("6b058f06", flags), RunningJar.command(flags))) {
+                List.of(RunningJar.command(flags), command(commit, flags), RunningJar.command(flags))) {
             try (RunningJar agent = RunningJar.of(command)) {
                 Wait.until("the pod's name", () -> agent.get("/metrics").contains("pod=\"web-0\""));
                 assertEquals(before, oomAlerts(agent));

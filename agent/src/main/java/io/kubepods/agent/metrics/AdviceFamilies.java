@@ -87,7 +87,7 @@ final class AdviceFamilies {
                                 + OF_AN_HOUR);
         all.add("kubepods_container_recommendation_lower_bound", "resource")
                 .help(
-                        "1 if the container was throttled, waited for CPU or memory, or was OOM-killed, so that it may need more than the"
+                        "1 if the container was delayed by its CPU limit, waited for CPU or memory, or was OOM-killed, so that it may need more than the"
                                 + " recommended values. No series otherwise.")
                 .with("cpu", row -> row.advice.isLowerBound(CPU) ? 1 : Double.NaN)
                 .with("memory", row -> row.advice.isLowerBound(MEMORY) ? 1 : Double.NaN);

@@ -7,6 +7,7 @@ import io.kubepods.agent.metrics.exposition.Families;
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.alert.AlertLabels;
 import io.kubepods.alert.OpenAlert;
+import io.kubepods.alert.ValueToSet;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.measure.needs.Resource;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -19,7 +20,7 @@ import tools.jackson.databind.node.StringNode;
  * The open alerts.
  *
  * <pre>
- * kubepods_alert{alert="oom_loop",cause="container_limit",container="api",limit="256Mi",namespace="shop",pod="api-0",problem="oom_killed",recommended="368Mi",setting="limits.memory",workload="api",workload_kind="StatefulSet"} 4.0
+ * kubepods_alert{alert="oom_loop",cause="container_limit",container="api",limit="256Mi",namespace="shop",pod="api-0",problem="oom_killed",recommended="512Mi",setting="limits.memory",workload="api",workload_kind="StatefulSet"} 4.0
  * kubepods_alert{alert="node_near_eviction"} 1.0
  * </pre>
  */
@@ -34,29 +35,27 @@ final class AlertFamilies {
                         "Has a series while a problem deserves a message. Its labels stay the same for that time. The value is the number of"
                                 + " terminations or of waiting pods, the seconds of a delay by a CPU limit (0 if the container does not catch up), or the seconds until growing memory reaches a limit; otherwise 1.");
         addLabels(all, podLabels);
-        all.add("kubepods_alert_recommended_bytes", AlertFamilies::recommendedBytes)
+        all.add("kubepods_alert_recommended_bytes", alert -> toSet(Resource.MEMORY, alert))
                 .help(
-                        "The label recommended of kubepods_alert as a number, if it is a memory limit or the request of a culprit. Rules take the highest of all replicas.");
+                        "Memory request or limit to set now, for the alert with the same labels. The label setting names it. The label recommended keeps the first value.");
         addLabels(all, podLabels);
-        all.add("kubepods_alert_recommended_cores", AlertFamilies::recommendedCores)
-                .help("The label recommended of kubepods_alert as a number, if it is the CPU limit of a culprit.");
+        all.add("kubepods_alert_recommended_cores", alert -> toSet(Resource.CPU, alert))
+                .help(
+                        "CPU request or limit to set now, for the alert with the same labels. +Inf if the limit is too low, but the node cannot spare more.");
         addLabels(all, podLabels);
         return all.toList();
     }
 
-    private static double recommendedBytes(OpenAlert alert) {
-        boolean isWanted =
-                is(Alert.NODE_MEMORY_STALL, alert) || alert.labels().setting().endsWith(Resource.MEMORY.limitName);
-        return isWanted ? recommended(alert) : Double.NaN;
-    }
-
-    private static double recommendedCores(OpenAlert alert) {
-        return is(Alert.NODE_CPU_CONTENTION, alert) ? recommended(alert) : Double.NaN;
-    }
-
-    private static double recommended(OpenAlert alert) {
-        BigDecimal amount =
-                QuantityReader.amount(StringNode.valueOf(alert.labels().recommended()));
+    private static double toSet(Resource resource, OpenAlert alert) {
+        ValueToSet value = alert.toSet();
+        if (!value.setting().endsWith(resource.limitName) && !value.setting().endsWith(resource.requestName)) {
+            return Double.NaN;
+        }
+        if (value.hasNoRoom()) {
+            // Released rules would print an infinite amount of memory as the limit to set.
+            return resource == Resource.CPU ? Double.POSITIVE_INFINITY : Double.NaN;
+        }
+        BigDecimal amount = QuantityReader.amount(StringNode.valueOf(value.text()));
         return amount == null ? Double.NaN : amount.doubleValue();
     }
 

@@ -90,10 +90,10 @@ public final class PodSearch {
             if (ends.isEmpty()) {
                 throw notFound("container " + only + " of " + pods.get(0), asked, pods, "");
             }
-            return reports.withAlerts(PodReporter.ended(model, ends, only, terminations, reports::pod), only);
+            return reports.withAlerts(PodReporter.ended(reports.diagnosis(), ends, only, terminations), only);
         }
         PodReport report = reports.withAlerts(
-                PodReporter.report(model, pod, only, terminations, reports::pod).listening(reports.listeners(pod)),
+                PodReporter.report(reports.diagnosis(), pod, only, terminations).listening(reports.listeners(pod)),
                 only);
         if (only != null
                 && report.containers().isEmpty()

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +130,7 @@ public final class WorkloadAdvisor {
         boolean hasHistory = source.isPresent()
                 && (workloads.isEmpty() || readHistory(source.get(), prometheus.clusterLabel, range, members));
 
-        WorkloadAdvice.Report report = advise(agents, hasHistory, isForComponent, List.of());
+        WorkloadAdvice.Report report = advise(agents, hasHistory, isForComponent, needs -> {});
         if (report.coverage().error() != null) {
             throw new IOException(report.coverage().error());
         }
@@ -139,14 +140,21 @@ public final class WorkloadAdvisor {
     /**
      * For the fixes of {@code explain}, which reads no history.
      *
-     * @param estimates for limits of which the agents may have no advice. Each names its container
+     * @param values those of the fixes, of which the agents may have no advice. Each names its container
+     * @param lacksCpuRequest true if a problem needs a higher CPU request
      */
-    public WorkloadAdvice.Report raises(Agents agents, List<Edit> estimates) throws IOException, InterruptedException {
-        return advise(agents, false, false, estimates);
+    public WorkloadAdvice.Report raises(Agents agents, List<Edit> values, boolean lacksCpuRequest)
+            throws IOException, InterruptedException {
+        return advise(agents, false, false, needs -> {
+            values.forEach(needs::add);
+            if (!lacksCpuRequest) {
+                needs.forgetCpuRequests();
+            }
+        });
     }
 
     private WorkloadAdvice.Report advise(
-            Agents agents, boolean hasHistory, boolean isForComponent, List<Edit> estimates)
+            Agents agents, boolean hasHistory, boolean isForComponent, Consumer<WorkloadNeeds> adjust)
             throws IOException, InterruptedException {
         Coverage coverage = askAgents(agents);
         Map<String, LimitRanges> ranges = new HashMap<>();
@@ -161,7 +169,7 @@ public final class WorkloadAdvisor {
         Map<String, ObjectSource.Node> nodes = nodes();
 
         DeletedRuns.add(agents, workloads.values(), notes);
-        workloads.values().forEach(needs -> estimates.forEach(needs::add));
+        workloads.values().forEach(adjust);
         return new WorkloadAdvice.Report(
                 new Coverage(coverage.nodes(), coverage.unanswered(), notes, coverage.noAgent()),
                 hasHistory,

@@ -4,7 +4,6 @@ import io.kubepods.agent.kubernetes.pods.QuantityReader;
 import io.kubepods.agent.view.AgentVersion;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.measure.needs.Basis;
-import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.model.Code;
@@ -15,6 +14,7 @@ import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.fetch.ClusterPod;
 import io.kubepods.plugin.fetch.ObjectSource;
 import io.kubepods.report.AdviceReport;
+import io.kubepods.sizing.FirstEstimate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -163,9 +163,14 @@ final class WorkloadNeeds {
         }
     }
 
+    /** Keeps the CPU requests as they are, unless a limit cannot rise without them. */
+    void forgetCpuRequests() {
+        containers.values().forEach(each -> each.recent.remove(Resource.CPU.requestName));
+    }
+
     synchronized void addKill(String container, long limitBytes) {
         Need more = new Need(
-                Resource.MEMORY.roundLimit(Needs.raisedAfterKill(limitBytes, false)),
+                FirstEstimate.of(Resource.MEMORY, limitBytes),
                 true,
                 Why.withheld(Code.of(Basis.Kind.OOM_KILL).text()));
         container(container).add(Resource.MEMORY.requestName, more);

@@ -3,6 +3,7 @@ package io.kubepods.plugin.fix;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.advise.Manifest;
 import io.kubepods.plugin.advise.WorkloadAdvice;
@@ -93,8 +94,10 @@ public final class FixCollector {
                 .flatMap(problem -> problem.edits().stream()
                         .map(edit -> new Edit(problem.container(), edit.field(), edit.from(), edit.to())))
                 .toList();
+        boolean lacksCpuRequest = raises.stream()
+                .anyMatch(each -> each.raise().orElseThrow().setting().equals(Resource.CPU.requestName));
         return new WorkloadAdvisor(sources.cluster(), workload, sources.clock().instant())
-                .raises(sources.agents(), estimates)
+                .raises(sources.agents(), estimates, lacksCpuRequest)
                 .workloads()
                 .get(0);
     }

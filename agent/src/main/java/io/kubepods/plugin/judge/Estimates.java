@@ -10,7 +10,6 @@ import io.kubepods.diagnosis.checks.runtime.HeapFixes;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.PodSpec;
-import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeState;
@@ -35,13 +34,15 @@ final class Estimates {
             return withActionsOf(problem, afterOomKill(problem, spec));
         }
         boolean lacksHeap = problem.cause().is(Cause.Kind.HEAP_EXHAUSTED);
+        if (problem.id().equals(OomKilled.ID)) {
+            return problem; // the agent has no value only if the limit has changed since
+        }
         return RaiseValues.estimated(
                 lacksHeap
                         ? withActionsOf(
                                 problem, largerHeap(problem, spec.container(String.valueOf(problem.container()))))
                         : problem,
-                spec,
-                Quantities.ABSENT);
+                spec);
     }
 
     /** A better remedy does not replace going back to an earlier revision. */
@@ -79,7 +80,7 @@ final class Estimates {
                 .then(
                         "That does not help if the whole node ran out of memory. If it has a leak, that only delays the next kill.")
                 .build();
-        return RaiseValues.withNextStep(raised, spec, Quantities.ABSENT);
+        return RaiseValues.estimated(raised, spec);
     }
 
     private static @Nullable Long limit(ContainerSpec container) {

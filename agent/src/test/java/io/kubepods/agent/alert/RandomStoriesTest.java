@@ -1,6 +1,7 @@
 package io.kubepods.agent.alert;
 
 import io.kubepods.Effort;
+import io.kubepods.InMemory;
 import io.kubepods.agent.support.AlertNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plays {@link Story}s. {@code -Dstories=300} sets their number, and {@code -Dstories.first} the first seed. */
+/** Plays {@link Story}s, and those of an {@link ObedientUser}. {@code -Dstories=300} sets their number, and {@code -Dstories.first} the first seed. */
 class RandomStoriesTest {
     static LongStream seeds() {
         long first = Long.getLong("stories.first", 1);
@@ -18,9 +19,17 @@ class RandomStoriesTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void everyAlertIsTrue(long seed, @TempDir Path directory) throws IOException {
+    void everyAlertIsTrue(long seed, @TempDir(factory = InMemory.class) Path directory) throws IOException {
         try (AlertNode node = new AlertNode(directory, "verdicts", Story.STEP_SECONDS)) {
             new Story(node, seed).play();
+        }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void anObedientUserIsCured(long seed, @TempDir(factory = InMemory.class) Path directory) throws IOException {
+        try (ObedientUser user = new ObedientUser(directory, seed)) {
+            user.play();
         }
     }
 }

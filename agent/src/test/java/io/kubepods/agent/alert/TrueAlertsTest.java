@@ -58,9 +58,9 @@ class TrueAlertsTest extends AlertScenario {
 
         assertEquals(List.of(), node.report("api-0").problems());
         assertEquals(List.of(), openAlerts());
-        assertFalse(node.explain("api-0").contains("368Mi"));
+        assertFalse(node.explain("api-0").contains("512Mi"));
         assertFalse(
-                ReportJson.indented(new Reports(node.agent.sampler()).ooms()).contains("368Mi"));
+                ReportJson.indented(new Reports(node.agent.sampler()).ooms()).contains("512Mi"));
         node.agent.stop();
         node.startAgent();
         node.pass(MINUTE);
@@ -81,7 +81,7 @@ class TrueAlertsTest extends AlertScenario {
         node.pass(10);
         node.repeat(1, MINUTE, api::oomKill);
 
-        assertAlerts("oom api-0 main 256Mi 368Mi", "oom api-0 main 368Mi 736Mi");
+        assertAlerts("oom api-0 main 256Mi 512Mi", "oom api-0 main 368Mi 736Mi");
         assertEquals(1, openAlerts().size());
         assertExplains("api-0", "from 368Mi to 736Mi");
     }
@@ -116,7 +116,7 @@ class TrueAlertsTest extends AlertScenario {
         job.succeed();
         node.pass(MINUTE);
 
-        assertAlerts("oom report-x7k2p main 256Mi 368Mi");
+        assertAlerts("oom report-x7k2p main 256Mi 512Mi");
         assertExplains("report-x7k2p", "KubepodsOom is open");
         node.pass(3 * MINUTE);
         assertEquals(List.of(), openAlerts());
@@ -137,7 +137,7 @@ class TrueAlertsTest extends AlertScenario {
         node.setScraperUp(true);
         node.pass(5 * MINUTE);
 
-        assertAlerts("oom prometheus-0 main 256Mi 368Mi", "oom report-x7k2p main 256Mi 368Mi");
+        assertAlerts("oom prometheus-0 main 256Mi 512Mi", "oom report-x7k2p main 256Mi 512Mi");
         assertEquals("report", node.spans().get(1).labels().get("workload"));
         assertEquals(List.of(), openAlerts());
     }
@@ -181,7 +181,7 @@ class TrueAlertsTest extends AlertScenario {
             });
         }
 
-        assertAlerts("oom api-0 main 256Mi 368Mi", "oom_loop api-0 main 256Mi 368Mi", "pod_down web-0 main");
+        assertAlerts("oom api-0 main 256Mi 512Mi", "oom_loop api-0 main 256Mi 512Mi", "pod_down web-0 main");
         assertEquals(30, node.spans().get(1).lastValue());
     }
 
@@ -244,7 +244,7 @@ class TrueAlertsTest extends AlertScenario {
         assertTrue(node.report("api-0").problems().get(0).severity() < Problem.CRITICAL);
         assertEquals(3, node.spans().get(0).lastValue());
         node.repeat(1, MINUTE, api::killProcess);
-        assertAlerts("oom api-0 main 256Mi 368Mi");
+        assertAlerts("oom api-0 main 256Mi 512Mi");
     }
 
     @Test

@@ -182,6 +182,15 @@ class AgentContractTest {
             Set<String> labels = new TreeSet<>(sample.labels().keySet());
             boolean isInfo = name.endsWith("_info"); // a new label of an info breaks no query
             to.offer(name + " (" + type + ")" + (isInfo || labels.isEmpty() ? "" : " by " + String.join(", ", labels)));
+            if (name.startsWith("kubepods_alert")) {
+                // Each label is optional there, so an alert may gain one.
+                String prefix = name + " (" + type + ") by ";
+                to.promised().stream()
+                        .filter(entry -> entry.startsWith(prefix)
+                                && labels.containsAll(
+                                        List.of(entry.substring(prefix.length()).split(", ", -1))))
+                        .forEach(to::offer);
+            }
             for (String label : labels) {
                 if (isInfo) {
                     to.offer(name + "{" + label + "}");

@@ -1,10 +1,13 @@
 package io.kubepods.agent.contract;
 
+import io.kubepods.agent.support.Rules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,6 +21,23 @@ class DeployContractTest {
     private static final Path CHART = Path.of("../deploy/chart");
     private static final Path RULES = Path.of("../deploy/rules/kubepods-exporter.rules.yaml");
     private static final Path DASHBOARDS = Path.of("../dashboards");
+
+    private static final List<String> ALERT_LABELS = List.of(
+            "alert",
+            "cause",
+            "container",
+            "culprit",
+            "leak",
+            "limit",
+            "muted_by",
+            "namespace",
+            "pod",
+            "problem",
+            "recommended",
+            "resource",
+            "setting",
+            "workload",
+            "workload_kind");
 
     @Test
     void chartValues() throws IOException {
@@ -71,7 +91,27 @@ class DeployContractTest {
                                 kind -> rules.offer(kind + " " + rule.path(kind).asString()));
             }
         }
+        for (Path file : List.of(RULES, Rules.PORTABLE, Rules.WORKLOADS)) {
+            for (JsonNode rule : Rules.all(file)) {
+                String alert = "alert " + rule.path("alert").asString("") + " of " + file.getFileName();
+                if (rule.has("alert")) {
+                    rules.offer(alert);
+                    labels(rule).forEach(label -> rules.offer("label " + label + " in the " + alert));
+                }
+            }
+        }
         rules.check();
+    }
+
+    /** The rule's own labels, and those of kubepods_alert that its query keeps. */
+    private static Stream<String> labels(JsonNode rule) {
+        String query = rule.path("expr").asString();
+        Matcher join = Pattern.compile("without \\(([^)]*)\\)").matcher(query);
+        List<String> dropped = join.find() ? List.of(join.group(1).strip().split(",\\s+", -1)) : List.of();
+        Stream<String> kept = query.contains("last_over_time(kubepods_alert{")
+                ? ALERT_LABELS.stream().filter(label -> !dropped.contains(label))
+                : Stream.empty();
+        return Stream.concat(rule.path("labels").propertyNames().stream(), kept);
     }
 
     @Test

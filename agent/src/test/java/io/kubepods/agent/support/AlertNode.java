@@ -22,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The real agent on a simulated node, and a Prometheus that only keeps the scrapes. Times are seconds since the start. */
 public final class AlertNode implements AutoCloseable {
@@ -44,6 +46,7 @@ public final class AlertNode implements AutoCloseable {
     private boolean isApiUp = true;
     private boolean isScraperUp = true;
     private int second;
+    private String allocatable = "";
     private int ids;
 
     /** A series of kubepods_alert without a gap, apart from failed scrapes. */
@@ -68,6 +71,25 @@ public final class AlertNode implements AutoCloseable {
 
     public int second() {
         return second;
+    }
+
+    /** Lets the API describe the node, with quantities as in a spec. */
+    public void setSize(String cpu, String memory) {
+        allocatable = "{cpu: '%s', memory: %s}".formatted(cpu, memory);
+        describeNode();
+    }
+
+    private void describeNode() {
+        if (!allocatable.isEmpty()) {
+            pods.setNode(
+                    YAMLMapper.shared().readTree("{capacity: %1$s, allocatable: %1$s}".formatted(allocatable)),
+                    MissingNode.getInstance());
+        }
+    }
+
+    /** Returns a pod that the test starts. */
+    public TestPod create(String kind, String namespace, String name) {
+        return new TestPod(this, namespace, name, kind);
     }
 
     /** Starts a pod of a StatefulSet, which has been running for an hour. */
@@ -155,6 +177,7 @@ public final class AlertNode implements AutoCloseable {
 
     public void startAgent() {
         pods = new ApiPods(node.clock::nanos);
+        describeNode();
         setApiUp(isApiUp);
         agent.start();
         metrics = new NodeMetrics(agent.sampler(), settings);

@@ -28,6 +28,9 @@ public final class TestContainer {
     private String lastState = "";
     private int busyPeriods;
     private long periods;
+    private long unthrottledPeriods;
+    private long backlogMicros;
+    private int threads = 1;
     private long usedMicros;
     private long throttledMicros;
 
@@ -56,6 +59,8 @@ public final class TestContainer {
         startedAt = time;
         state = "running: {startedAt: '" + time + "'}";
         periods = 0;
+        unthrottledPeriods = 0;
+        backlogMicros = 0;
         usedMicros = 0;
         throttledMicros = 0;
         node.add(uid(pod.number), id(instance));
@@ -76,12 +81,17 @@ public final class TestContainer {
 
     private void writeUse(String cgroup, long used) {
         node.write(cgroup, "memory.current", (used << 20) + "\n");
-        node.write(cgroup, "memory.stat", "anon " + (used << 20) + "\ninactive_file 0\n");
+        node.write(cgroup, "memory.stat", "anon " + (used << 20) + "\nactive_file 0\ninactive_file 0\n");
     }
 
     void setLimits(int newCpuMillis, int newMebibytes) {
         cpuMillis = newCpuMillis;
         mebibytes = newMebibytes;
+    }
+
+    public void request(int millis) {
+        requestMillis = millis;
+        pod.resized();
     }
 
     /** A limit of 0 is none. */
@@ -109,7 +119,7 @@ public final class TestContainer {
     /** One second without throttling, in which it has used so many millicores, and waited so many milliseconds for a CPU. */
     public void run(long used, long waited) {
         usedMicros += 1_000 * used;
-        node.write(path(), "cpu.stat", PlainNode.cpuStat(usedMicros, periods, periods, throttledMicros));
+        node.write(path(), "cpu.stat", cpuStat());
         addCpuPressure(waited);
     }
 
@@ -125,14 +135,47 @@ public final class TestContainer {
         PlainNode.upwards(path()).forEach(cgroup -> host.addPressure(cgroup, "memory.pressure", millis));
     }
 
+    private String cpuStat() {
+        return PlainNode.cpuStat(usedMicros, periods + unthrottledPeriods, periods, throttledMicros);
+    }
+
+    /** Adds CPU time for its threads to work off, as fast as its limit lets them. Clients give up on work that has waited for ten seconds. */
+    public void addWork(long millis, int busyThreads) {
+        threads = busyThreads;
+        backlogMicros = Math.min(backlogMicros, 10_000L * Math.max(1, cpuMillis)) + 1_000 * millis;
+    }
+
+    public boolean hasBacklog() {
+        return backlogMicros > 0;
+    }
+
+    private void workOffBacklog() {
+        for (int period = 0; period < 10 && backlogMicros > 0; period++) {
+            long wanted = Math.min(backlogMicros, 100_000L * threads);
+            long used = cpuMillis == 0 ? wanted : Math.min(wanted, 100L * cpuMillis);
+            usedMicros += used;
+            backlogMicros -= used;
+            if (used < wanted) {
+                periods++;
+                throttledMicros += 100_000L * threads - used;
+            } else if (cpuMillis > 0) {
+                unthrottledPeriods++;
+            }
+        }
+        node.write(path(), "cpu.stat", cpuStat());
+    }
+
     void work() {
+        if (hasBacklog()) {
+            workOffBacklog();
+        }
         int busy = Math.min(10, busyPeriods);
         if (busy > 0) {
             busyPeriods -= busy;
             periods += busy;
             usedMicros += 100L * cpuMillis * busy;
             throttledMicros += 100L * (1_000 - cpuMillis % 1_000) * busy;
-            node.write(path(), "cpu.stat", PlainNode.cpuStat(usedMicros, periods, periods, throttledMicros));
+            node.write(path(), "cpu.stat", cpuStat());
         }
     }
 

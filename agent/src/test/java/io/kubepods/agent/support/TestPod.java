@@ -40,6 +40,13 @@ public final class TestPod {
         containers.add(main);
     }
 
+    /** Sets the limits of a pod that has not started yet. */
+    public TestPod withLimits(int cpuMillis, int mebibytes) {
+        main.setLimits(cpuMillis, mebibytes);
+        main.requestMillis = Math.min(cpuMillis, 50);
+        return this;
+    }
+
     /** Adds the container proxy, with limits of 100m and 60Mi. */
     TestPod withSidecar() {
         containers.add(new TestContainer(host, this, "proxy", 100, 60));
@@ -53,6 +60,10 @@ public final class TestPod {
     /** Its containers look as if they had been running for an hour. */
     public TestPod start() {
         return start(createdAt.minusSeconds(3_600));
+    }
+
+    public TestPod startNow() {
+        return start(createdAt);
     }
 
     private TestPod start(Instant time) {

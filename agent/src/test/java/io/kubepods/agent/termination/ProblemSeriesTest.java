@@ -132,7 +132,7 @@ class ProblemSeriesTest extends EndsNode {
         });
         assertEquals(
                 List.of("p2"),
-                sampler.sample(model -> tracker.update(model, List.of(), now(), nanos())).stream()
+                sampler.sample(model -> tracker.update(new Reports(sampler).diagnosis(), nanos())).stream()
                         .map(each -> each.pod())
                         .toList());
         assertEquals(1, sampler.status().checkFailures());

@@ -166,7 +166,7 @@ class AdviceApiTest extends PodsFileScenario {
 
     /** The values stay while it waits for its restart without a cgroup. */
     @ParameterizedTest
-    @CsvSource({"64Mi, 67108864, 168", "500M, 499998720, 608", "512Mi, 536870912, 640"})
+    @CsvSource({"64Mi, 67108864, 168", "500M, 499998720, 960", "600Mi, 629145600, 1216"})
     void aKillRaisesRequestAndLimitAtOnce(String limit, long ofKernel, long expected) throws IOException {
         changePods("{\"memory\": \"64Mi\"}", "{\"memory\": \"" + limit + "\"}");
         oomKill(ofKernel);
@@ -175,33 +175,6 @@ class AdviceApiTest extends PodsFileScenario {
         assertHas("requests.memory 64Mi → " + expected + "Mi: at least, because it was OOM-killed", advice());
         assertHas("memory: " + expected + "Mi  # now " + limit + ";", explain("shop/order-0"));
         assertEquals((double) (expected * MIB), gauge("log", "memory_recommended_limit_bytes"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"cart-0, 512, 1280", "cart-1, 512, 1280", "cart-0, 640, 768", "cart-api-0, 512, 768"})
-    void aSecondKillAfterARaiseDoublesTheLimit(String earlierPod, long earlierMib, long expected) throws IOException {
-        killReplica(2, earlierPod, earlierMib);
-        node.remove(PlainNode.podPath(2));
-        killReplica(3, "cart-1", 640);
-        assertHas("limits.memory 640Mi → " + expected + "Mi: at least", advice());
-    }
-
-    private void killReplica(int number, String name, long mib) throws IOException {
-        String uid = PlainNode.uid(number);
-        String id = PlainNode.id(number);
-        list("""
-            {"kind": "Pod", "metadata": {"namespace": "shop", "name": "%s", "uid": "%s",
-               "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "%s", "controller": true}]},
-             "spec": {"containers": [{"name": "app", "resources": {"limits": {"memory": "%dMi"}}}]},
-             "status": {"containerStatuses": [{"name": "app", "containerID": "containerd://%s"}]}}
-            """.formatted(name, uid, name.replaceAll("-\\d$", ""), mib, id));
-        node.add(uid, id);
-        node.write(containerPath(uid, id), "memory.max", mib * MIB + "\n");
-        node.count(containerPath(uid, id), PlainNode.Event.OOM, 0);
-        ticks(5);
-        node.count(containerPath(uid, id), PlainNode.Event.OOM, 1);
-        node.count(containerPath(uid, id), PlainNode.Event.OOM_KILL, 1);
-        ticks(15);
     }
 
     @ParameterizedTest
@@ -231,10 +204,10 @@ class AdviceApiTest extends PodsFileScenario {
             {"lastState": {"terminated": {"containerID": "containerd://%s", "exitCode": 137, "reason": "OOMKilled"}},
              "name": "api", "containerID\"""".formatted("c".repeat(64)));
         run(700);
-        assertHas("limits.memory 2Gi → 2560Mi", advice());
-        changePods("2Gi", "2560Mi");
+        assertHas("limits.memory 2Gi → 3968Mi", advice());
+        changePods("2Gi", "3968Mi");
         run(2);
-        assertHas("memory: 2560Mi # as now; no advice, because an OOM kill", explain("shop/order-0/api"));
+        assertHas("memory: 3968Mi # as now; no advice, because an OOM kill", explain("shop/order-0/api"));
     }
 
     @ParameterizedTest

@@ -146,7 +146,7 @@ class AdviceOfRunsTest extends PodsFileScenario {
     }
 
     @ParameterizedTest
-    @CsvSource({"2048, 2560", "4096, NaN"})
+    @CsvSource({"2048, 4096", "4096, NaN"})
     void aKillBeforeTheAgentCountsForTheNextRun(int limit, double expected) throws IOException {
         pods(pod(1, "Job", 2048, "OOMKilled") + pod(2, "Job", limit, ""));
         run(2, 60, 200);
@@ -165,9 +165,9 @@ class AdviceOfRunsTest extends PodsFileScenario {
         end(1);
         start(2);
         use(2, 30, 200, 0, 200);
-        assertEquals(2560, limit(2));
+        assertEquals(4096, limit(2));
         end(2);
-        assertEquals(2560, limit(2));
+        assertEquals(4096, limit(2));
     }
 
     @Test
@@ -201,7 +201,7 @@ class AdviceOfRunsTest extends PodsFileScenario {
         run(1, 60, 200);
         pods("");
         node.clock.advance(Duration.ofMinutes(minutes - 1));
-        assertEquals(failure.isEmpty() ? 232 : 2560, limit(1));
+        assertEquals(failure.isEmpty() ? 232 : 4096, limit(1));
         node.clock.advance(Duration.ofMinutes(2));
         assertEquals(Map.of(), RandomAdvice.gauges(sampler));
     }
@@ -210,11 +210,11 @@ class AdviceOfRunsTest extends PodsFileScenario {
     void theKillOfAChildCounts() throws IOException {
         pods(pod(1, "Job", 2048, "OOMKilled").replace("137", "0"));
         run(1, 60, 200);
-        assertEquals(2560, limit(1));
+        assertEquals(4096, limit(1));
     }
 
     @ParameterizedTest
-    @CsvSource({"oak, 7168, 1", "elm, NaN, 0"})
+    @CsvSource({"oak, 7680, 1", "elm, NaN, 0"})
     void aKillOnAnotherNodeIsNotReportedHere(String nodeName, double expected, int terminations) throws IOException {
         node.clock.setTime(Instant.parse("2026-03-01T10:00:00Z"));
         String killed =

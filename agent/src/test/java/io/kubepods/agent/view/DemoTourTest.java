@@ -8,7 +8,9 @@ import io.kubepods.agent.Sources;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.PlacesOfValue;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.PodReport;
@@ -40,8 +42,7 @@ class DemoTourTest {
     void threeHaveAnAlert() throws IOException {
         assertEquals(
                 List.of("node_cpu_contention indexer", "oom basket", "throttled suggest"),
-                Exposition.of(ServedCounters.read(new NodeMetrics(demo.sampler()), Format.TEXT), "kubepods_alert")
-                        .stream()
+                scrape("kubepods_alert").stream()
                         .filter(each -> each.label("namespace").matches("web|ml"))
                         .map(each -> each.label("alert") + " " + each.label("workload"))
                         .sorted()
@@ -81,5 +82,31 @@ class DemoTourTest {
 
         assertEquals(name, Chart.of(pod).get(0).container());
         assertEquals(bar, requireNonNull(DelayChart.of(pod, name)).bars().get(0).cssClass());
+    }
+
+    @Test
+    void theHighRatioGetsNoFixAndNoHigherLimit() throws IOException {
+        PodReport auth = PodSearch.explain(demo.sampler(), "auth");
+        assertEquals("", auth.problems().get(0).fix());
+        assertEquals(Set.of("500m"), PlacesOfValue.onPage(auth, "auth", "limits.cpu"));
+        assertTrue(scrape("kubepods_container_cpu_recommended_limit_cores").stream()
+                .noneMatch(each -> each.label("container").equals("auth") && each.value() > 0.5));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"suggest, cores, 800m", "pricing, cores, 1", "catalog-db, bytes, 768Mi", "basket, bytes, 512Mi"})
+    void anAlertHasTheValueOfItsPage(String name, String unit, String value) throws IOException {
+        Sample gauge = scrape("kubepods_alert_recommended_" + unit).stream()
+                .filter(each -> each.label("container").equals(name))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(value, PlacesOfValue.text(gauge));
+        assertEquals(
+                Set.of(value),
+                PlacesOfValue.onPage(PodSearch.explain(demo.sampler(), name), name, gauge.label("setting")));
+    }
+
+    private static List<Sample> scrape(String metric) throws IOException {
+        return Exposition.of(ServedCounters.read(new NodeMetrics(demo.sampler()), Format.TEXT), metric);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.plugin.SimulatedCluster;
 import io.kubepods.plugin.check.Scene;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -62,6 +63,20 @@ class WorkloadFixesTest {
     }
 
     @Test
+    void aHigherCpuLimitLeavesTheRequestOfABurstablePod() throws IOException {
+        String spec = "containers: [{name: proxy, resources: {requests: {cpu: 11m}, limits: {cpu: 100m}}}]";
+        cluster.addDeployment("api", spec);
+        cluster.addPod("api", "api-0", "elm", spec);
+        cluster.addAgent("elm", Map.of("/api/v1/advice", """
+                containers: [{namespace: shop, pod: api-0, container: proxy, settings: [
+                  {setting: requests.cpu, recommended: 210m, change: raise, reason: why},
+                  {setting: limits.cpu, recommended: 400m, change: raise, reason: why}]}]""", "/api/v1/explain", """
+                {namespace: shop, pod: api-0, uid: u, resize: none, qos: {}, time: '2026-01-01T00:00:00Z', problems: [
+                  {id: throttled, severity: 60, container: proxy, title: throttled, fix: Raise its limits.cpu., fixedBy: owner, resource: cpu}]}"""));
+        cluster.run("explain api-0").has("-c proxy --limits=cpu=400m --kubeconfig");
+    }
+
+    @Test
     void aLimitRangeCapsTheValue() {
         cluster.addDeployment("web", GUARANTEED);
         cluster.add(
@@ -93,7 +108,7 @@ class WorkloadFixesTest {
                         + GUARANTEED + "}}}}}, status: {lastScheduleTime: '2026-01-01T00:00:00Z'}}");
         cluster.run("advise cj/backup --prometheus none")
                 .exits(0)
-                .has("limits.memory +1Gi → 1280Mi")
+                .has("limits.memory +1Gi → 2Gi")
                 .has("1 too small");
     }
 
@@ -128,6 +143,6 @@ class WorkloadFixesTest {
                         Scene.yaml(
                                 "containerStatuses: [{name: app, containerID: 'c://a', state: {terminated: {exitCode: 3, finishedAt: '"
                                         + Instant.now() + "'}}}]"));
-        cluster.run("explain api --no-agents").has("--limits=memory=368Mi.*\n +kubectl set env .*-Xmx240m");
+        cluster.run("explain api --no-agents").has("--limits=memory=512Mi.*\n +kubectl set env .*-Xmx384m");
     }
 }

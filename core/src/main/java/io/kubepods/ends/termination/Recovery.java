@@ -4,6 +4,7 @@ import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.Lifecycle.RestartPolicy;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
@@ -152,9 +153,15 @@ public final class Recovery {
         return compareLimit(end, pod.info().spec()) > 0;
     }
 
-    /** Positive if the spec has raised or removed the limit that an OOM kill has hit, and negative if it has lowered it. 0 also if that is unknown. */
+    /**
+     * Positive if the spec has raised or removed the limit behind a termination, and negative if it has lowered it. 0 also if that is unknown.
+     * That limit is the one that an OOM kill has hit, or the CPU limit that has probably made a probe fail.
+     */
     public static int compareLimit(Termination end, PodSpec spec) {
-        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
+        if (end.cause() != TerminationCause.OOM) {
+            return compareCpuLimit(end, spec);
+        }
+        OomIncident oom = end.oom();
         if (oom == null || !spec.isKnown() || !Value.isNumber(oom.limitBytes())) {
             return 0;
         }
@@ -172,6 +179,20 @@ public final class Recovery {
                 .map(limit -> compare(limit > 0 ? limit : inherited, oom))
                 .collect(Collectors.toSet());
         return changes.isEmpty() || changes.contains(0) ? 0 : Collections.max(changes);
+    }
+
+    private static int compareCpuLimit(Termination end, PodSpec spec) {
+        boolean mayHaveFailedProbe = end.disruption() == null
+                && end.containers().stream()
+                        .anyMatch(each -> each.wasThrottled() && !each.probes().isEmpty());
+        Measurements.Throttling own = mayHaveFailedProbe && end.measurements().size() == 1
+                ? end.measurements().get(0).cpu().own()
+                : null;
+        if (own == null || own.limitCores() == null || !spec.isKnown()) {
+            return 0;
+        }
+        long limit = Resource.CPU.limit(spec.container(end.containerName()).resources());
+        return limit <= 0 ? 1 : Long.compare(limit, Math.round(Resource.CORE * own.limitCores()));
     }
 
     private static int compare(long limit, OomIncident oom) {

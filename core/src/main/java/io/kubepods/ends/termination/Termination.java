@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param laterCause the cause that a later version has saved, if this one does not know it
  * @param accepted the pod's {@link Pod#accepted} problems; null without any
  * @param isOver true if its cause is gone, and otherwise null. Like {@code accepted}, this must outlive the pod
- * @param isLimitRaised true if the memory limit that was hit has been raised or removed, and otherwise null
+ * @param isLimitRaised true if the limit that has caused it has been raised or removed, and otherwise null
  * @param id unique on its node, and kept by every update; null outside a {@link TerminationLog}
  * @param kill null unless this is the record of a kill that the OOM ledger has counted
  */

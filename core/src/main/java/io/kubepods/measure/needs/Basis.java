@@ -17,6 +17,8 @@ public record Basis(Kind kind, long amount, boolean isStep) {
         USUAL_CPU,
         /** The amount is the usage in the busiest 100 ms. */
         CPU_BURSTS,
+        /** It reaches its CPU limit, but that does no harm. */
+        NO_DELAY,
         CPU_START,
         /** The amount is page cache that the container does not need. */
         WORKING_SET,

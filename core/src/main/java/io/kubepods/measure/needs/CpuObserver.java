@@ -33,9 +33,6 @@ public final class CpuObserver {
     /** The largest factor after a limit was rounded up to whole cores. */
     private static final double LARGEST_ROUNDED_STEP = 4.5;
 
-    /** The factor for a container that never catches up. Nothing shows how much of its work waits. */
-    private static final double STEP_AT_LIMIT = 2;
-
     /** The most cores that inexact readings show for one busy thread. */
     private static final double ONE_THREAD = 1.15;
 
@@ -243,6 +240,8 @@ public final class CpuObserver {
             need = unthrottled(shortfall, margin);
         } else if (Double.isNaN(bursts)) {
             return need;
+        } else if (now > 0 && need.amount() > now) {
+            need = new Need(now, Kind.NO_DELAY);
         }
         // One thread may have done a second's work without a pause, so the quota of one period must hold it.
         double inOnePeriod = Math.min(1, startCores * 1e6 / PERIOD_MICROS);
@@ -267,19 +266,24 @@ public final class CpuObserver {
         if (neverRests && runnableCores <= ONE_THREAD && limit < 1) {
             return new Need(Resource.CORE, Kind.THROTTLED); // one busy thread
         }
-        boolean isAtLimit = shortfall.isAtLimit() || (neverRests && shortfall.burstCores() == 0);
+        if (shortfall.isAtLimit() || (neverRests && shortfall.burstCores() == 0)) {
+            return new Need(stepAtLimit(millis(limit)), Basis.step(Kind.THROTTLED), null);
+        }
         double wanted = Math.max(Math.max(margin, LEAST_RAISE) * limit, shortfall.burstCores());
-        if (isAtLimit) {
-            wanted = Math.max(STEP_AT_LIMIT * limit, 1);
-        } else if (shortfall.burstCores() <= ONE_THREAD && limit < 1) {
+        if (shortfall.burstCores() <= ONE_THREAD && limit < 1) {
             wanted = Math.min(1, wanted);
         }
         double most = LARGEST_STEP * limit;
         if (most > 1) {
             most = Math.min(most, Math.floor(Math.min(LARGEST_ROUNDED_STEP * limit, 2 * limit + CORES_ABOVE_DOUBLE)));
         }
-        Basis basis = isAtLimit || wanted > most ? Basis.step(Kind.THROTTLED) : new Basis(Kind.THROTTLED);
+        Basis basis = wanted > most ? Basis.step(Kind.THROTTLED) : new Basis(Kind.THROTTLED);
         return new Need(millis(Math.min(wanted, most)), basis, null);
+    }
+
+    /** The next limit for a container that never catches up. Nothing shows how much of its work waits, but even one thread can use a core. */
+    public static long stepAtLimit(long limit) {
+        return Math.max(2 * limit, Resource.CORE);
     }
 
     private static long millis(double cores) {

@@ -3,7 +3,7 @@ package io.kubepods.measure.needs;
 /**
  * How a container is held back now.
  *
- * @param throttledAt the limit that throttles it, in cores; 0 if none does
+ * @param throttledAt the limit that holds it back, in cores; 0 if none does
  * @param burstCores the limit that its delayed bursts need; 0 if none was delayed
  * @param isAtLimit true if it does not catch up with its work
  * @param contentionSeconds the recurring delay by other work on the node; 0 if it is too short to matter

@@ -13,9 +13,6 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
     public static final Needs UNKNOWN =
             new Needs(Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Duration.ZERO);
 
-    private static final long MIN_RAISE_AFTER_OOM = 100L << 20;
-    private static final long MIN_RAISE_AFTER_SECOND_OOM = 256L << 20;
-
     /**
      * @param amount thousandths of a core, or bytes; {@link Quantities#ABSENT} if unknown
      * @param doubt why the amount may be too low. It can then raise a value, but is otherwise withheld.
@@ -93,24 +90,22 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
                 observed);
     }
 
-    /** A container that has not run for long shows only whether its CPU limit is too low. */
-    public Needs onlyThrottledLimit() {
-        Need limit = cpuLimit.basis.kind() == Kind.THROTTLED ? cpuLimit : Need.UNKNOWN;
-        return new Needs(Need.UNKNOWN, limit, Need.UNKNOWN, Need.UNKNOWN, observed);
+    /** Keeps only a limit that is too low. A container that has not run for long shows no more than that. */
+    public Needs onlyRaisedLimit(Resource resource, long now) {
+        Needs none = new Needs(Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, observed);
+        Need limit = limit(resource);
+        return limit.amount > now || limit.basis.kind() == Kind.NODE_SIZE ? none.withLimit(resource, limit) : none;
     }
 
-    /**
-     * Adds an OOM kill.
-     *
-     * @param killedAt the container's limit at that time; {@link Quantities#ABSENT} if another limit was hit
-     * @param limit its limit now
-     * @param isAgain see {@link #raisedAfterKill}
-     */
-    public Needs afterKill(long killedAt, long limit, boolean isAgain) {
-        if (killedAt == Quantities.ABSENT || limit > killedAt) {
-            return withMemoryDoubted(Kind.KILLED);
-        }
-        Need more = new Need(Math.max(raisedAfterKill(killedAt, isAgain), memoryLimit.amount), Kind.OOM_KILL);
+    public Needs withLimit(Resource resource, Need limit) {
+        return resource == Resource.CPU
+                ? new Needs(cpuRequest, limit, memoryRequest, memoryLimit, observed)
+                : new Needs(cpuRequest, cpuLimit, memoryRequest, limit, observed);
+    }
+
+    /** Raises the memory request and limit to at least this amount, because of an OOM kill. */
+    public Needs afterKill(long bytes) {
+        Need more = new Need(Math.max(bytes, memoryLimit.amount), Kind.OOM_KILL);
         return new Needs(cpuRequest, cpuLimit, more, more, observed);
     }
 
@@ -131,15 +126,5 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
     public Needs withoutCpu(Kind reason) {
         Need none = cpuRequest.doubt == Kind.SHORT_RUN ? cpuRequest : Need.UNKNOWN.doubted(reason);
         return new Needs(none, none, memoryRequest, memoryLimit, observed);
-    }
-
-    /**
-     * The first step is that of Kubernetes' Vertical Pod Autoscaler: a fifth more, but at least 100 MiB.
-     *
-     * @param isAgain true if it was killed at a lower limit before, so that a raise has already failed
-     */
-    public static long raisedAfterKill(long limit, boolean isAgain) {
-        return limit
-                + (isAgain ? Math.max(limit, MIN_RAISE_AFTER_SECOND_OOM) : Math.max(limit / 5, MIN_RAISE_AFTER_OOM));
     }
 }

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,6 @@ public final class NodeModel {
     private DiskSpace diskSpace = DiskSpace.OFF;
     private List<PodRecommendation> recommendations = List.of();
     private Supplier<Map<String, Long>> services = Map::of;
-    private Function<PodState, @Nullable PodRecommendation> earlyAdvice = pod -> null;
 
     public final CpuUsers cpuUsers = new CpuUsers();
     public final CheckFailures checkFailures = new CheckFailures();
@@ -173,15 +171,6 @@ public final class NodeModel {
     public void setDiskSpace(DiskSpace latest) {
         diskSpace = latest;
         shownPods().forEach(pod -> pod.setDiskSpace(latest));
-    }
-
-    /** Computes a recommendation that includes the CPU limits of new containers. */
-    public @Nullable PodRecommendation earlyRecommendation(PodState pod) {
-        return earlyAdvice.apply(pod);
-    }
-
-    public void findEarlyAdviceWith(Function<PodState, @Nullable PodRecommendation> advisor) {
-        earlyAdvice = advisor;
     }
 
     public void findServicesWith(Supplier<Map<String, Long>> workingSets) {

@@ -64,11 +64,6 @@ public record Heap(long bytes, String option, boolean isFixed, long initialBytes
         return (bytes + beside + 16 * MIB - 1) / (16 * MIB) * (16 * MIB);
     }
 
-    /** A step towards {@link #fittingLimit}. It is bounded, because a huge option may be the mistake. */
-    public long nextLimit(long limitBytes) {
-        return Math.min(fittingLimit(), limitBytes + Math.max(limitBytes, 1_024 * MIB));
-    }
-
     /** A heap that leaves the usual room below this limit, in whole MiB. */
     public long fittingBytes(long limitBytes) {
         long beside = isWholeRuntime() ? limitBytes / 10 : Math.max(USUALLY_BESIDE, limitBytes / 4);

@@ -2,6 +2,7 @@ package io.kubepods.report.reporter;
 
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.needs.Resource;
@@ -121,16 +122,38 @@ public final class AdviceReporter {
 
     /** The container's block. */
     static PodReport.Recommended recommended(Recommendation measured, Diagnosis ofPod) {
-        Recommendation advice =
-                measured.withProblems(lacking(ofPod.about(measured.container()).problems()));
+        List<Problem> problems = ofPod.about(measured.container()).problems();
+        Recommendation advice = measured.withProblems(lacking(problems));
         List<SideEffect> notes = Stream.concat(
                         advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream())
                 .toList();
         return new PodReport.Recommended(
                 advice.container(),
                 minutes(advice),
-                settings(advice),
+                settings(advice).stream()
+                        .map(each -> withEstimate(each, problems))
+                        .toList(),
                 notes.stream().map(AdviceSentences::of).toList());
+    }
+
+    /** Shows the value of a problem's fix, if the recommendation has none. */
+    private static AdviceReport.Setting withEstimate(AdviceReport.Setting setting, List<Problem> problems) {
+        Basis reason = Basis.step(Basis.Kind.RAISED_WITH_PROBLEM);
+        return problems.stream()
+                .filter(Problem::raisesFirst)
+                .flatMap(problem -> problem.edits().stream())
+                .filter(edit ->
+                        edit.field().equals(setting.setting()) && !edit.to().equals(setting.recommended()))
+                .findFirst()
+                .map(edit -> new AdviceReport.Setting(
+                        setting.setting(),
+                        setting.now(),
+                        edit.to(),
+                        edit.to(),
+                        Code.of(ResourceSetting.Change.RAISE),
+                        AdviceSentences.of(reason),
+                        Code.of(reason.kind())))
+                .orElse(setting);
     }
 
     private static @Nullable Integer minutes(Recommendation advice) {

@@ -13,9 +13,11 @@ public final class AdviceSentences {
 
     public static String of(Basis basis) {
         if (basis.isStep()) {
-            String reason = basis.kind() == Basis.Kind.THROTTLED
-                    ? "throttling hides how much it needs"
-                    : "other work on the node keeps delaying it";
+            String reason = switch (basis.kind()) {
+                case THROTTLED -> "throttling hides how much it needs";
+                case CPU_CONTENTION -> "other work on the node keeps delaying it";
+                default -> "its need is not known";
+            };
             return "a first step, because " + reason + ". Look again after the change";
         }
         long amount = basis.amount();
@@ -25,6 +27,7 @@ public final class AdviceSentences {
             case CPU_CONTENTION -> "at least, because it waited for a free CPU " + amount + " % of the time";
             case USUAL_CPU -> "enough for 95 % of the time";
             case CPU_BURSTS -> "enough for 99 % of periods" + busiest(amount);
+            case NO_DELAY -> "enough, because it causes no recurring delay";
             case CPU_START -> "less would slow down its start";
             case WORKING_SET -> "the highest working set" + cache(amount);
             case WITHOUT_CACHE -> "the rest of its working set is cache that the kernel can reclaim";
@@ -47,7 +50,7 @@ public final class AdviceSentences {
                                 ? ""
                                 : "; with -XX:+UseG1GC, " + QuantityText.measured(amount) + " would do");
             case EXCLUSIVE_CPUS -> "its whole cores may be exclusive";
-            case NODE_SIZE -> "it needs more, but the node is too small";
+            case NODE_SIZE -> "it needs more, but the node cannot spare that";
             case HIGHEST_CONTAINER_LIMIT -> "no container may have more";
             case SUM_OF_REQUESTS -> "it must cover the sum of its containers' requests, rounded up";
             case RAISED_WITH_PROBLEM -> "at least, because it has a problem with this resource now";

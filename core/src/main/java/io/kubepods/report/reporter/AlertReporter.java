@@ -116,7 +116,7 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
                             ? "Their requests are too low."
                             : "The node is too full.");
         }
-        String value = labels.setting() + ": " + labels.recommended() + forContainer(labels.container());
+        String value = labels.setting() + ": " + status.toSet().text() + forContainer(labels.container());
         String advice = status.alert() == Alert.NODE_MEMORY_STALL
                 ? " If it has no leak, set " + value + "."
                 : " If its work can wait, set " + value
@@ -237,7 +237,7 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
                 Known.text(labels.problem()),
                 Known.text(labels.limit()),
                 Known.text(labels.setting()),
-                Known.text(labels.recommended()),
+                Known.text(status.toSet().text()),
                 labels.culprit(),
                 status.last(),
                 sentence);

@@ -6,7 +6,6 @@ import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.diagnosis.checks.storage.LastDiskUse;
 import io.kubepods.ends.termination.Recovery;
@@ -14,7 +13,7 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.sizing.Advisor;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +23,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnoses the pods of one sample, so that all reports show the same problems. */
-final class NodeDiagnosis {
+public final class NodeDiagnosis {
     private final NodeModel model;
+    private final Advisor advisor;
     private final Function<String, @Nullable Pod> pods;
     private final Instant now;
     private final FactsCollector facts;
@@ -37,13 +37,33 @@ final class NodeDiagnosis {
     private final Map<String, List<EndProblems.Judged>> judged = new HashMap<>();
 
     /** @param pods finds a pod by its uid; null if the API does not have it */
-    NodeDiagnosis(NodeModel model, List<Termination> terminations, Function<String, @Nullable Pod> pods, Instant now) {
+    public NodeDiagnosis(
+            NodeModel model,
+            Advisor advisor,
+            List<Termination> terminations,
+            Function<String, @Nullable Pod> pods,
+            Instant now) {
 
         this.model = model;
+        this.advisor = advisor;
         this.pods = pods;
         this.now = now;
         facts = new FactsCollector(model, terminations, now);
         ends = terminations;
+    }
+
+    NodeModel model() {
+        return model;
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    /** Returns null if the API does not have the pod. */
+    @Nullable
+    Pod pod(String uid) {
+        return pods.apply(uid);
     }
 
     /** The newest first. */
@@ -52,40 +72,16 @@ final class NodeDiagnosis {
     }
 
     Diagnosis of(PodState pod) {
-        return guarded(() -> withoutValues(pod).map(each -> withValues(each, pod)));
+        return guarded(() -> withoutValues(pod).map(each -> withValues(each, pod.uid(), pod.namespace(), pod.name())));
     }
 
-    /** A throttled container gets its limit by the rule of the advice, also before there is any advice. */
-    private Problem withValues(Problem problem, PodState pod) {
-        boolean isEarly = problem.time() == null
-                && Problem.CPU.equals(problem.resource())
-                && model.shownContainersOf(pod).stream()
-                        .anyMatch(each -> each.name().equals(problem.container())
-                                && !each.observer().isEnough());
-        // A termination has only an estimate, and one answer must not have two values.
-        if (!isEarly
-                || judged(pod.uid(), pod.namespace(), pod.name()).stream()
-                        .anyMatch(end -> end.severity() > 0
-                                && Problem.CPU.equals(end.problem().resource()))) {
-            return withValues(problem, pod.namespace(), pod.name(), pod.spec());
-        }
-        Problem valued = RaiseValues.addTo(
-                problem,
-                model.earlyRecommendation(pod),
-                pod.spec(),
-                model.node().get(0).status());
-        return valued.raise()
-                .filter(raise -> raise.source() == Raise.Source.ADVICE)
-                .map(raise -> valued.with(raise.with(raise.edits(), Raise.Source.ESTIMATE)))
-                .orElse(valued);
+    /** Returns the problems that last now, without terminations. */
+    public List<Problem> lasting(PodState pod) {
+        return of(pod).problems().stream().filter(each -> each.time() == null).toList();
     }
 
-    private Problem withValues(Problem problem, String namespace, String name, PodSpec spec) {
-        return RaiseValues.addTo(
-                problem,
-                model.recommendation(namespace, name),
-                spec,
-                model.node().get(0).status());
+    private Problem withValues(Problem problem, String uid, String namespace, String name) {
+        return RaiseValues.addTo(problem, advisor, namespace, name, pods.apply(uid));
     }
 
     /** Its fixes lack the recommended values. Call within {@link #guarded}. */
@@ -96,18 +92,15 @@ final class NodeDiagnosis {
     /** For a pod without a cgroup. */
     Diagnosis ofEnded(String uid, String namespace, String name) {
         return guarded(() -> Diagnosis.ordered(ends(uid, namespace, name), List.of())
-                .map(each -> withValues(each, namespace, name, PodSpec.NONE)));
+                .map(each -> withValues(each, uid, namespace, name)));
     }
 
-    /** @param state null for a pod without a cgroup */
-    List<Harm> harms(PodHarms pod, List<Problem> problems, @Nullable PodState state) {
+    List<Harm> harms(PodHarms pod, List<Problem> problems) {
         try {
             return pod.of(
                     problems,
                     judged(pod.uid(), pod.namespace(), pod.name()),
-                    each -> state == null
-                            ? withValues(each, pod.namespace(), pod.name(), PodSpec.NONE)
-                            : withValues(each, state));
+                    each -> withValues(each, pod.uid(), pod.namespace(), pod.name()));
         } catch (RuntimeException bug) {
             model.checkFailures.add(bug);
             return List.of();

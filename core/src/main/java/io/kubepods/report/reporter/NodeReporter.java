@@ -77,18 +77,8 @@ public final class NodeReporter {
 
     private NodeReporter() {}
 
-    /**
-     * @param terminations the newest first
-     * @param pods finds a pod by its uid; null if the API does not have it
-     */
-    public static NodeReport report(
-            NodeModel model,
-            OomTotals totals,
-            List<Termination> terminations,
-            Function<String, @Nullable Pod> pods,
-            List<AlertReport> alerts,
-            Instant now) {
-        NodeState node = model.node().get(0);
+    public static NodeReport report(NodeDiagnosis diagnoses, OomTotals totals, List<AlertReport> alerts) {
+        NodeState node = diagnoses.model().node().get(0);
         NodeReport.Memory memory = new NodeReport.Memory(
                 Known.amount(node.memory().total()),
                 Known.amount(node.memory().evictionAvailable()),
@@ -97,19 +87,17 @@ public final class NodeReporter {
                 Known.amount(node.totals().requests().memoryBytes()),
                 Known.amount(node.totals().limits().memoryBytes()));
         return new NodeReport(
-                now,
+                diagnoses.now(),
                 node.kernel(),
                 memory,
-                ContainerOrder.TROUBLE.sort(containers(model, totals, terminations, pods, now)),
+                ContainerOrder.TROUBLE.sort(containers(diagnoses, totals)),
                 alerts);
     }
 
-    private static List<ContainerReport> containers(
-            NodeModel model,
-            OomTotals totals,
-            List<Termination> terminations,
-            Function<String, @Nullable Pod> pods,
-            Instant now) {
+    private static List<ContainerReport> containers(NodeDiagnosis diagnoses, OomTotals totals) {
+        NodeModel model = diagnoses.model();
+        List<Termination> terminations = diagnoses.ends();
+        Instant now = diagnoses.now();
         Map<Name, Past> pasts = new HashMap<>();
         Function<Name, Past> pastOf = name -> pasts.computeIfAbsent(name, unused -> new Past());
         for (OomSeries series : totals.containers()) {
@@ -123,7 +111,7 @@ public final class NodeReporter {
             }
         }
         for (Termination end : terminations) {
-            byContainer(end, pods.apply(end.podUid())).forEach((container, last) -> {
+            byContainer(end, diagnoses.pod(end.podUid())).forEach((container, last) -> {
                 Past past = pastOf.apply(new Name(end.namespace(), end.pod(), container));
                 if (past.end == null) {
                     past.end = last;
@@ -131,7 +119,7 @@ public final class NodeReporter {
                 }
             });
         }
-        NodeDiagnosis diagnoses = new NodeDiagnosis(model, terminations, pods, now);
+
         Map<PodState, Diagnosis> byPod = new HashMap<>();
         List<ContainerReport> containers = new ArrayList<>();
         for (ContainerState container : model.shownContainers()) {
@@ -141,7 +129,7 @@ public final class NodeReporter {
             containers.add(running(container, name, past, diagnosis.about(name.container), now));
         }
         pasts.forEach((name, past) -> {
-            Pod pod = pods.apply(past.podUid);
+            Pod pod = diagnoses.pod(past.podUid);
             if (isMissed(name, past, pod, now)) {
                 PodState state = model.findPod(past.podUid);
                 Diagnosis diagnosis = state == null

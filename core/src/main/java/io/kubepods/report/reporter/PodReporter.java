@@ -3,7 +3,6 @@ package io.kubepods.report.reporter;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
-import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.diagnosis.checks.AuditFinding;
 import io.kubepods.diagnosis.checks.memory.LeftoverFiles;
 import io.kubepods.ends.oom.UnattributedMemory;
@@ -41,7 +40,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -59,17 +57,11 @@ public final class PodReporter {
 
     private PodReporter() {}
 
-    /**
-     * @param only the name of the container to report; null for all
-     * @param pods finds a pod by its uid; null if the API does not have it
-     */
+    /** @param only the name of the container to report; null for all */
     public static PodReport.Builder report(
-            NodeModel model,
-            PodState pod,
-            @Nullable String only,
-            Terminations terminations,
-            Function<String, @Nullable Pod> pods) {
-        Diagnosis diagnosis = about(only, diagnose(model, terminations, pods).of(pod));
+            NodeDiagnosis node, PodState pod, @Nullable String only, Terminations terminations) {
+        NodeModel model = node.model();
+        Diagnosis diagnosis = about(only, node.of(pod));
 
         Predicate<String> isAsked = name -> only == null || name.equals(only);
         List<Termination> ooms = terminations.log().kills().stream()
@@ -123,36 +115,15 @@ public final class PodReporter {
                 .past(IncidentReporter.entries(ends), history, dropped);
     }
 
-    /** Returns the problems that last now, without ends. */
-    public static List<Problem> problems(NodeModel model, PodState pod, Instant now) {
-        return Diagnosis.of(new FactsCollector(model, List.of(), now).of(pod), List.of())
-                .map(each -> RaiseValues.addTo(
-                        each,
-                        model.recommendation(pod.namespace(), pod.name()),
-                        pod.spec(),
-                        model.node().get(0).status()))
-                .problems();
-    }
-
     /** @param ends of a pod without a cgroup, the newest first; at least one */
     public static PodReport.Builder ended(
-            NodeModel model,
-            List<Termination> ends,
-            @Nullable String only,
-            Terminations terminations,
-            Function<String, @Nullable Pod> pods) {
+            NodeDiagnosis node, List<Termination> ends, @Nullable String only, Terminations terminations) {
         Termination last = ends.get(0);
-        Diagnosis diagnosis =
-                about(only, diagnose(model, terminations, pods).ofEnded(last.podUid(), last.namespace(), last.pod()));
+        Diagnosis diagnosis = about(only, node.ofEnded(last.podUid(), last.namespace(), last.pod()));
         Instant dropped = droppedUntil(last.namespace(), last.pod(), terminations);
         return PodReport.builder(last.namespace(), last.pod(), last.podUid(), terminations.now())
                 .verdict(diagnosis.problems(), diagnosis.notes(), notChecked(diagnosis, dropped))
                 .past(IncidentReporter.entries(ends), history(ends, only).toList(), dropped);
-    }
-
-    private static NodeDiagnosis diagnose(
-            NodeModel model, Terminations terminations, Function<String, @Nullable Pod> pods) {
-        return new NodeDiagnosis(model, terminations.log().all(), pods, terminations.now());
     }
 
     private static Diagnosis about(@Nullable String container, Diagnosis diagnosis) {

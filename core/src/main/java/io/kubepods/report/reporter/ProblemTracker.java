@@ -114,9 +114,9 @@ public final class ProblemTracker {
     }
 
     /** Call after a sample. Returns the same list until a problem changes. */
-    public List<OngoingProblem> update(NodeModel model, List<Termination> terminations, Instant time, long now) {
-        NodeDiagnosis node = new NodeDiagnosis(model, terminations, pods, time);
-        List<Subject> subjects = subjects(model, node.ends(), time);
+    public List<OngoingProblem> update(NodeDiagnosis node, long now) {
+        Instant time = node.now();
+        List<Subject> subjects = subjects(node.model(), node.ends(), time);
         Map<String, Integer> endsByName = new HashMap<>();
         node.ends().forEach(end -> endsByName.merge(end.pod(), hash(end), Integer::sum));
         double share = Math.min(1, (double) (now - updatedAt) / ROUND_NANOS);
@@ -170,7 +170,7 @@ public final class ProblemTracker {
                 named.map(Termination::pod).orElse(subject.name),
                 pods.apply(subject.uid),
                 time);
-        subject.tracked.harms = node.harms(harms, problems, subject.state);
+        subject.tracked.harms = node.harms(harms, problems);
     }
 
     /** Changes with each update of the record that matters for a problem or an alert. */

@@ -67,7 +67,7 @@ class CpuObserverTest {
     @CsvSource({
         "0.05, 1, 1000, false",
         "0.9, 1, 1000, false",
-        "0.1, 16, 400, true",
+        "0.1, 16, 1000, true",
         "0.5, 4, 1000, true",
         "1, 32, 2000, true"
     })

@@ -5,11 +5,15 @@ import static io.kubepods.dashboards.rules.Queries.LONG;
 import static io.kubepods.dashboards.rules.Queries.SHORT;
 import static io.kubepods.dashboards.rules.Queries.is;
 import static io.kubepods.dashboards.rules.Queries.join;
-import static io.kubepods.dashboards.rules.Queries.recommendedMebibytes;
 import static io.kubepods.dashboards.rules.Queries.series;
+import static io.kubepods.dashboards.rules.Queries.toSetOrZero;
+import static io.kubepods.measure.needs.Resource.CPU;
+import static io.kubepods.measure.needs.Resource.MEMORY;
 
 import io.kubepods.diagnosis.Alert;
-import java.util.function.BinaryOperator;
+import io.kubepods.diagnosis.FixWords;
+import io.kubepods.diagnosis.Raise;
+import io.kubepods.measure.needs.Resource;
 import java.util.stream.Stream;
 
 /** All alerts with their words, either by workload or by pod. */
@@ -17,6 +21,14 @@ final class AlertTable {
     private static final String NODE = "{{ or $labels.node $labels.instance }}";
     private static final String OF_LIMIT = "{{ with $labels.limit }} of {{ . }}{{ end }}";
     private static final String PROBLEM_PAGE = "core/PROBLEMS.md#";
+    private static final String WHICH_LIMIT = "{{ if match \"^spec\" $labels.setting }}the pod's{{ else }}a{{ end }}";
+    /** The fraction of the value is a hundredth of the delay. It is 0 if the container does not catch up. */
+    private static final String DELAY_IN_FRACTION = """
+            {{- $digits := printf "%.4f" $value }}{{ if match "0000$" $digits }} all the time
+            {{- else if lt $value 1e9 }}, up to about {{ reReplaceAll `.*\\.0?(\\d+)(\\d\\d)` "$1.$2" $digits }} s at a time{{ end }}.""";
+
+    private static final String SETTING = "{{ $labels.setting }}";
+    private static final String WITH_A_LIMIT = "limit!=\"\"" + HAS_OWN_NAMESPACE;
     private static final String WANTED = ", muted_by=\"\"" + HAS_OWN_NAMESPACE;
 
     /** A tenant can give a workload any name, and people paste this into a shell. The plugin would take Knative's Service for Kubernetes' own. */
@@ -28,9 +40,7 @@ final class AlertTable {
     private final String subject;
     private final String explain;
     private final String explainEnded;
-    private final String recommended;
-    private final String recommendedMemory;
-    private final String afterKill;
+    private final String ifLeak;
 
     AlertTable(boolean byWorkload) {
         this.byWorkload = byWorkload;
@@ -39,21 +49,13 @@ final class AlertTable {
             subject = "{{ with $labels.container }}Container {{ . }} of {{ end }}" + owner;
             explain = "Run: kubectl kubepods explain " + WORKLOAD_ARGUMENT + " -n {{ $labels.namespace }}";
             explainEnded = explain + " --since 1d";
-            recommended = "";
-            recommendedMemory =
-                    "{{- if gt $value 0.0 }} Unless it has a leak, raise the limit to {{ printf \"%.0f\" $value }}Mi.{{ end }}";
-            afterKill = recommendedMemory;
+            ifLeak = "{{- if match \"1$\" (printf \"%.1f\" $value) }}";
         } else {
             owner = "{{ $labels.namespace }}/{{ $labels.pod }}";
             subject = "{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} " + owner;
             explain = "Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}";
             explainEnded = explain;
-            recommended =
-                    "{{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}";
-            recommendedMemory = recommended;
-            afterKill =
-                    "{{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}\n"
-                            + recommended;
+            ifLeak = "{{- if $labels.leak }}";
         }
     }
 
@@ -73,42 +75,73 @@ final class AlertTable {
                         .runbook(PROBLEM_PAGE + "{{ $labels.problem }}");
     }
 
-    private Rule withHighestValue(Alert alert) {
-        return ofPod(alert, join("max", series(is(alert) + WANTED, LONG)));
+    private Rule withoutValue(Alert alert) {
+        return ofPod(alert, join("max", series(is(alert) + WANTED, LONG), "setting"));
     }
 
-    /** For an alert whose replicas can name different problems for the same trouble. */
-    private Rule withAnyProblem(Alert alert, String runbook) {
-        return ofPod(alert, join("max", series(is(alert) + WANTED, LONG), "problem"), runbook);
+    private static ValueQuery higherLimit(Alert alert, Resource resource, String... dropped) {
+        return new ValueQuery(resource, is(alert) + WANTED, LONG, dropped).withoutOldLimits(WITH_A_LIMIT);
     }
 
-    private Rule withHighestLimit(Alert alert, String range) {
-        return ofPod(alert, join("max", recommendedMebibytes(is(alert) + WANTED, range)));
+    private String raise(Resource resource) {
+        return raise(resource, Raise.When.NOW, SETTING, "");
+    }
+
+    /**
+     * The sentence with the value to set. There is none if the fix has no number. By pod, the value is that from when the alert opened.
+     *
+     * @param more what follows the value
+     */
+    private String raise(Resource resource, Raise.When when, String setting, String more) {
+        if (!byWorkload) {
+            return "{{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}";
+        }
+        String noRoom =
+                resource == CPU ? "{{- if gt $value 1e9 }} " + FixWords.ADD_REPLICAS + "\n{{- else if" : "{{- if";
+        return "%s ge $value 1.0 }} %s %s to {{ printf \"%%.0f\" $value }}%s%s.{{ end }}"
+                .formatted(noRoom, FixWords.lead(when), setting, Queries.unit(resource), more);
     }
 
     private Stream<Rule> ofKills() {
         // The loop of a Job gets only this warning. Its agent may have opened no other alert.
+        String kills = "alert=~\"oom|oom_loop\"" + HAS_OWN_NAMESPACE;
+        String loops = is(Alert.OOM_LOOP) + WANTED;
+        // Alertmanager holds the warning back during a loop, and would send it after the cure.
+        String endedLoops =
+                series(loops, LONG) + "\nunless ignoring (alert, recommended, leak) " + series(kills, SHORT);
         Rule anyKill = ofPod(
                 Alert.OOM,
-                join("max", recommendedMebibytes("alert=~\"oom|oom_loop\"" + HAS_OWN_NAMESPACE, LONG), "alert"));
+                new ValueQuery(MEMORY, kills, LONG, "alert")
+                        .unlessPodHas(endedLoops)
+                        .withLeak()
+                        .withoutOldLimits(WITH_A_LIMIT)
+                        .text());
         if (byWorkload) {
             anyKill.label("alert", Alert.OOM.label());
         }
+        String fix =
+                ifLeak + " Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}\n"
+                        + raise(MEMORY, Raise.When.NOW, SETTING, ", and the memory request with it");
         return Stream.of(
                 anyKill.summary(subject + "{{ if eq $labels.problem \"killed\" }} probably{{ end }} ran out of memory.")
                         .description(
                                 "{{ if eq $labels.cause \"unknown\" }}The agent does not know which limit was hit.",
-                                "{{- else }}The kernel killed a process at a memory limit" + OF_LIMIT
+                                "{{- else }}The kernel killed a process at " + WHICH_LIMIT + " memory limit" + OF_LIMIT
                                         + " ({{ $labels.cause }}).{{ end }}",
-                                afterKill,
+                                fix,
                                 explainEnded),
-                withHighestLimit(Alert.OOM_LOOP, SHORT)
+                ofPod(
+                                Alert.OOM_LOOP,
+                                new ValueQuery(MEMORY, loops, SHORT)
+                                        .withLeak()
+                                        .withoutOldLimits(loops)
+                                        .text())
                         .severity("critical")
                         .summary(subject + " keeps running out of memory.")
                         .description(
-                                "It was killed " + (byWorkload ? "at least three" : "{{ $value }}")
-                                        + " times at a memory limit" + OF_LIMIT + " ({{ $labels.cause }}).",
-                                afterKill,
+                                "It was killed " + (byWorkload ? "at least three" : "{{ $value }}") + " times at "
+                                        + WHICH_LIMIT + " memory limit" + OF_LIMIT + " ({{ $labels.cause }}).",
+                                fix,
                                 explainEnded));
     }
 
@@ -117,7 +150,7 @@ final class AlertTable {
         if (byWorkload) {
             return Stream.empty();
         }
-        return Stream.of(withHighestValue(Alert.NODE_OOM_VICTIM)
+        return Stream.of(withoutValue(Alert.NODE_OOM_VICTIM)
                 .summary(subject + " was OOM-killed because its node was short of memory.")
                 .description(
                         "It was within its own limits ({{ $labels.cause }}), so a higher limit does not help. Raise requests.memory to what the pods use.",
@@ -125,8 +158,12 @@ final class AlertTable {
     }
 
     private Stream<Rule> ofOtherTerminations() {
+        // Replicas can name different problems and settings for the same trouble, so only a CPU limit has a value here.
+        String down = is(Alert.POD_DOWN) + WANTED;
+        String downValues = Queries.toSet(CPU, down + ", setting=\"" + CPU.limitName + "\"", LONG) + "\nor 0 * "
+                + series(down, LONG);
         return Stream.of(
-                withHighestValue(Alert.EVICTED)
+                withoutValue(Alert.EVICTED)
                         .summary((byWorkload
                                         ? "A kubelet has evicted a pod of "
                                         : "The kubelet of " + NODE + " has evicted ")
@@ -135,58 +172,83 @@ final class AlertTable {
                                 "{{ if eq $labels.resource \"ephemeral-storage\" }}It exceeded a storage limit, or the node was short of disk space.",
                                 "{{- else if eq $labels.resource \"memory\" \"inodes\" \"pids\" }}The node was short of {{ $labels.resource }}.{{ end }}",
                                 explainEnded),
-                withAnyProblem(Alert.POD_DOWN, "deploy/rules/README.md#kubepodspoddown")
+                ofPod(
+                                Alert.POD_DOWN,
+                                join("max", downValues, "problem", "setting"),
+                                "deploy/rules/README.md#kubepodspoddown")
                         .severity(byWorkload ? "warning" : "critical")
                         .summary(subject + " is down, or keeps failing.")
                         .description(
                                 byWorkload ? "Other replicas may still work." : "The problem is {{ $labels.problem }}.",
-                                recommended,
+                                raise(CPU, Raise.When.NOW, CPU.limitName, ""),
                                 explainEnded),
-                withHighestValue(Alert.RESTARTS_WHILE_THROTTLED)
+                ofPod(
+                                Alert.RESTARTS_WHILE_THROTTLED,
+                                higherLimit(Alert.RESTARTS_WHILE_THROTTLED, CPU).text())
                         .summary(subject + " keeps restarting while it is throttled.")
                         .description(
-                                "It was terminated {{ $value }} times. Its CPU limit probably makes a probe fail.",
-                                recommended,
+                                "It was terminated " + (byWorkload ? "at least twice" : "{{ $value }} times")
+                                        + ", probably because " + WHICH_LIMIT + " CPU limit" + OF_LIMIT
+                                        + " makes a probe fail.",
+                                raise(CPU),
                                 explainEnded));
     }
 
     private Stream<Rule> ofLimits() {
+        String delay = byWorkload
+                ? DELAY_IN_FRACTION
+                : "{{- if gt $value 0.0 }}, up to about {{ $value | humanizeDuration }} at a time{{ else }} all the time{{ end }}.";
+        String timeToLimit = byWorkload ? "printf \"%.6f\" $value | reReplaceAll `.*\\.` \"\"" : "$value";
         return Stream.of(
-                withAnyProblem(Alert.THROTTLED, PROBLEM_PAGE + "throttled")
+                ofPod(
+                                Alert.THROTTLED,
+                                higherLimit(Alert.THROTTLED, CPU, "problem")
+                                        .withFraction("max", "100")
+                                        .text(),
+                                PROBLEM_PAGE + "throttled")
                         .summary("A CPU limit keeps delaying the work of " + owner + ".")
                         .description(
-                                "Container {{ $labels.container }} waits for a CPU limit" + OF_LIMIT,
-                                "{{- if gt $value 0.0 }}, up to about {{ $value | humanizeDuration }} at a time{{ else }} all the time{{ end }}.",
-                                recommended,
-                                "Raise the limit, or accept the delay if no client waits.",
+                                "Container {{ $labels.container }} waits for " + WHICH_LIMIT + " CPU limit" + OF_LIMIT,
+                                delay,
+                                raise(CPU),
+                                "If no client waits, you can accept the delay instead.",
                                 explain),
-                withHighestValue(Alert.CPU_CONTENTION)
+                ofPod(Alert.CPU_CONTENTION, new ValueQuery(CPU, is(Alert.CPU_CONTENTION) + WANTED, LONG).text())
                         .summary(subject + " keeps waiting for the CPUs of " + (byWorkload ? "its node" : NODE) + ".")
                         .description(
                                 "{{ if eq $labels.problem \"cpu_stolen\" }}The hypervisor takes them away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}",
-                                recommended,
+                                raise(CPU),
                                 explain),
-                withHighestLimit(Alert.RECLAIMING, LONG)
+                ofPod(Alert.RECLAIMING, higherLimit(Alert.RECLAIMING, MEMORY).text())
                         .summary(subject + " is slowed down by a memory limit.")
                         .description(
-                                "It rereads its files or waits for memory at a limit" + OF_LIMIT + ".",
-                                recommendedMemory,
+                                "It rereads its files or waits for memory at " + WHICH_LIMIT + " limit" + OF_LIMIT
+                                        + ".",
+                                raise(MEMORY),
                                 explain),
-                ofPod(Alert.MEMORY_GROWS, join("min", series(is(Alert.MEMORY_GROWS) + WANTED, LONG)))
+                ofPod(
+                                Alert.MEMORY_GROWS,
+                                higherLimit(Alert.MEMORY_GROWS, MEMORY)
+                                        .withFraction("min", "1e6")
+                                        .text())
                         .summary("The memory of container {{ $labels.container }} of " + owner + " grows steadily.")
                         .description(
-                                "At this rate, it reaches a limit in {{ $value | humanizeDuration }}. Look for a leak. A higher limit only delays the kill.",
+                                "At this rate, it reaches a limit in {{ " + timeToLimit
+                                        + " | humanizeDuration }}. Look for a leak. A higher limit only delays the kill.",
+                                raise(MEMORY, Raise.When.TO_GAIN_TIME, SETTING, ""),
                                 explain),
-                withHighestLimit(Alert.MEMORY_NEAR_LIMIT, LONG)
+                ofPod(
+                                Alert.MEMORY_NEAR_LIMIT,
+                                higherLimit(Alert.MEMORY_NEAR_LIMIT, MEMORY).text())
                         .summary(subject + " is close to a memory limit.")
                         .description(
-                                "Its working set stays near the limit" + OF_LIMIT
+                                "Its working set stays near " + WHICH_LIMIT + " limit" + OF_LIMIT
                                         + ", and the kernel can free hardly any of it.",
-                                recommendedMemory,
+                                raise(MEMORY),
                                 explain),
-                withHighestValue(Alert.PROBLEM)
+                ofPod(Alert.PROBLEM, new ValueQuery(MEMORY, is(Alert.PROBLEM) + WANTED, LONG).text())
                         .summary(subject + " has the problem {{ $labels.problem }}.")
-                        .description("The runbook says what that means.", recommended, explain));
+                        .description("The runbook says what that means.", raise(MEMORY), explain));
     }
 
     private static Rule ofNode(Alert alert) {
@@ -264,7 +326,7 @@ final class AlertTable {
 
     Stream<Rule> ofNeighbours() {
         return Stream.of(
-                ofCrowdedNode(Alert.NODE_CPU_CONTENTION, "CPUs", Queries::recommendedMillicores, """
+                ofCrowdedNode(Alert.NODE_CPU_CONTENTION, "CPUs", CPU, """
                         {{- if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind }} {{ $labels.culprit }} uses far more CPU than it requests.
                         If its work can wait, set %s,
                         and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods.
@@ -273,7 +335,7 @@ final class AlertTable {
                         {{- else }} The node is too full. Move pods to other nodes, or raise requests.cpu of the waiting pods.{{ end }}
                         """.formatted(
                                 settingOr("limits.cpu: %.0fm", "a lower CPU limit"))),
-                ofCrowdedNode(Alert.NODE_MEMORY_STALL, "memory", Queries::recommendedMebibytes, """
+                ofCrowdedNode(Alert.NODE_MEMORY_STALL, "memory", MEMORY, """
                         {{- if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit }} holds far more memory than it requests. Look for a leak.
                         If it needs that much, set %s,
                         so that it gets a node with enough room.
@@ -293,14 +355,14 @@ final class AlertTable {
     }
 
     /** A workload that crowds several nodes is one alert. Any other cause belongs to its node. */
-    private Rule ofCrowdedNode(Alert alert, String resource, BinaryOperator<String> recommendation, String advice) {
+    private Rule ofCrowdedNode(Alert alert, String name, Resource resource, String advice) {
         String matchers = is(alert) + HAS_OWN_NAMESPACE;
         String query = series(matchers, SHORT);
         String node = NODE;
         String waiting = "{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}";
         String command = "Run: kubectl kubepods explain node/" + NODE;
         if (byWorkload) {
-            query = join("max", recommendation.apply(matchers + ", workload!=\"\"", LONG)) + "\nor "
+            query = join("max", toSetOrZero(resource, matchers + ", workload!=\"\"", LONG), "setting") + "\nor "
                     + series(matchers + ", workload=\"\"", LONG);
             waiting = "{{ if $labels.workload }}Other pods wait.{{ else }}" + waiting + "{{ end }}";
             node = "{{ or $labels.node $labels.instance \"its nodes\" }}";
@@ -309,7 +371,7 @@ final class AlertTable {
         return new Rule(alert.ruleName(), query)
                 .summary(
                         "{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the "
-                                + resource + " of " + node + ".")
+                                + name + " of " + node + ".")
                 .description(waiting, advice, command);
     }
 }

@@ -1,6 +1,7 @@
 package io.kubepods.dashboards.rules;
 
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.measure.needs.Resource;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,7 +16,7 @@ public final class Queries {
     /** Bridges the gaps between replicas, and between the runs of a CronJob. */
     public static final String LONG = "30m";
 
-    private static final String OF_REPLICA = "pod, instance, node, setting, recommended, leak, muted_by";
+    private static final String OF_REPLICA = "pod, instance, node, recommended, leak, muted_by";
 
     /** Scrapes that find their targets by annotation copy these from the agent's pod or Service. They change with an upgrade. */
     private static final String OF_AGENT =
@@ -31,16 +32,24 @@ public final class Queries {
         return "last_over_time(kubepods_alert{" + matchers + "}[" + range + "])";
     }
 
-    /** Has the same series, but their value is the recommended memory in MiB, or 0 if there is none. */
-    static String recommendedMebibytes(String matchers, String range) {
-        return "ceil(last_over_time(kubepods_alert_recommended_bytes{%s}[%s]) / 2^20)\nor 0 * %s"
-                .formatted(matchers, range, series(matchers, range));
+    /** The gauge with the value to set, in the unit of {@link #unit}. */
+    public static String toSet(Resource resource, String matchers, String range) {
+        return (resource == Resource.CPU ? "round(1000 * %s)" : "ceil(%s / 2^20)")
+                .formatted(gauge(resource, matchers, range));
     }
 
-    /** Like {@link #recommendedMebibytes}, for CPU. */
-    static String recommendedMillicores(String matchers, String range) {
-        return "1000 * last_over_time(kubepods_alert_recommended_cores{%s}[%s])\nor 0 * %s"
-                .formatted(matchers, range, series(matchers, range));
+    static String gauge(Resource resource, String matchers, String range) {
+        String unit = resource == Resource.CPU ? "cores" : "bytes";
+        return "last_over_time(kubepods_alert_recommended_%s{%s}[%s])".formatted(unit, matchers, range);
+    }
+
+    public static String unit(Resource resource) {
+        return resource == Resource.CPU ? "m" : "Mi";
+    }
+
+    /** Has the same series as {@link #series}, but their value is the one to set, or 0 if there is none. */
+    static String toSetOrZero(Resource resource, String matchers, String range) {
+        return toSet(resource, matchers, range) + "\nor 0 * " + series(matchers, range);
     }
 
     /** Lists the labels to drop, so that the user's own labels stay. */

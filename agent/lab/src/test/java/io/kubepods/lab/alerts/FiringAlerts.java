@@ -2,6 +2,7 @@ package io.kubepods.lab.alerts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.lab.prometheus.RemoteWrite;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores the scrapes of a {@link AlertCluster} in a real Prometheus, which then runs the rules' queries for each scrape's time. */
+/** Stores the scrapes of simulated nodes in a real Prometheus, which then runs the rules' queries for each scrape's time. */
 final class FiringAlerts implements AutoCloseable {
     private static final long START = 1_700_000_010;
     private static final int STEP = AlertCluster.SCRAPE_SECONDS;
@@ -29,19 +30,19 @@ final class FiringAlerts implements AutoCloseable {
     private final int scrapes;
 
     /** A time without a gap in which an alert fires. The times are numbers of scrapes, and the end is exclusive. */
-    record Firing(Map<String, String> labels, int from, int to) {}
+    record Firing(Map<String, String> labels, int from, int to, Map<Integer, Double> values) {}
 
     /** @param target returns the labels that the scrape adds, for the numbers of a node and of a scrape */
-    FiringAlerts(Path directory, AlertCluster cluster, BiFunction<Integer, Integer, Map<String, String>> target)
+    FiringAlerts(Path directory, List<AlertNode> nodes, BiFunction<Integer, Integer, Map<String, String>> target)
             throws IOException, InterruptedException {
-        scrapes = cluster.nodes.get(0).scrapes.size();
+        scrapes = nodes.get(0).scrapes.size();
         prometheus = new RunningPrometheus(directory, "", RemoteWrite.FLAG);
         prometheus.await("1", "vector(1)");
         for (int scrape = 0; scrape < scrapes; scrape++) {
             long time = START + (long) scrape * STEP;
             RemoteWrite samples = new RemoteWrite(STEP);
-            for (int node = 0; node < cluster.nodes.size(); node++) {
-                for (Sample sample : cluster.nodes.get(node).scrapes.get(scrape)) {
+            for (int node = 0; node < nodes.size(); node++) {
+                for (Sample sample : nodes.get(node).scrapes.get(scrape)) {
                     Map<String, String> labels = new HashMap<>(target.apply(node, scrape));
                     labels.putAll(sample.labels());
                     labels.put("__name__", sample.name());
@@ -62,11 +63,15 @@ final class FiringAlerts implements AutoCloseable {
                 Stream.of(series.path("metric"), rule.path("labels"))
                         .forEach(each -> each.forEachEntry((name, value) -> labels.put(name, value.asString())));
                 labels.remove("__name__");
-                BitSet times = new BitSet();
+                Map<Integer, Double> values = new HashMap<>();
                 series.path("values")
-                        .forEach(value -> times.set((int) (value.get(0).asLong() - START) / STEP));
+                        .forEach(value -> values.put(
+                                (int) (value.get(0).asLong() - START) / STEP,
+                                Double.valueOf(value.get(1).asString().replace("Inf", "Infinity"))));
+                BitSet times = new BitSet();
+                values.keySet().forEach(times::set);
                 for (int from = times.nextSetBit(0); from >= 0; from = times.nextSetBit(times.nextClearBit(from))) {
-                    all.add(new Firing(labels, from, times.nextClearBit(from)));
+                    all.add(new Firing(labels, from, times.nextClearBit(from), values));
                 }
             }
         }

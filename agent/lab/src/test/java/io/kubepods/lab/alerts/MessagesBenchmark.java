@@ -67,7 +67,7 @@ class MessagesBenchmark {
             cluster.pass(Story.MINUTES, story.script().start(cluster));
             cluster.pass(MINUTES_AFTER);
             try (FiringAlerts alerts =
-                    new FiringAlerts(own, cluster, (node, scrape) -> Map.of("instance", "node-" + node))) {
+                    new FiringAlerts(own, cluster.nodes, (node, scrape) -> Map.of("instance", "node-" + node))) {
                 for (Path file : FILES) {
                     List<Firing> found = alerts.of(file);
                     found.forEach(each -> each.labels().put("cluster", cluster(story, file)));

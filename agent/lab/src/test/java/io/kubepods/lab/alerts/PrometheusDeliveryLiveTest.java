@@ -61,8 +61,8 @@ class PrometheusDeliveryLiveTest {
             assertEquals(
                     "The kernel killed a process at a memory limit of 256Mi (container_limit). "
                             + (byWorkload
-                                    ? "Unless it has a leak, raise the limit to 368Mi. Run: kubectl kubepods explain Pod/api-0 -n shop --since 1d"
-                                    : "The agent recommends limits.memory: 368Mi. Run: kubectl kubepods explain api-0 -n shop"),
+                                    ? "Raise limits.memory to 512Mi, and the memory request with it. Run: kubectl kubepods explain Pod/api-0 -n shop --since 1d"
+                                    : "The agent recommends limits.memory: 512Mi. Run: kubectl kubepods explain api-0 -n shop"),
                     alert.at("/annotations/description").asString());
         } finally {
             processes.forEach(each -> each.destroyForcibly().onExit().join());

@@ -59,7 +59,7 @@ class PrometheusWorkloadsLiveTest {
     }
 
     private List<Firing> assertFired(String... expected) throws IOException, InterruptedException {
-        try (FiringAlerts alerts = new FiringAlerts(directory, cluster, PrometheusWorkloadsLiveTest::target)) {
+        try (FiringAlerts alerts = new FiringAlerts(directory, cluster.nodes, PrometheusWorkloadsLiveTest::target)) {
             List<Firing> all = alerts.of(Rules.WORKLOADS);
             assertEquals(
                     List.of(expected),

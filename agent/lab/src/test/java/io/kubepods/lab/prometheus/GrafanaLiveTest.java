@@ -130,9 +130,9 @@ class GrafanaLiveTest {
     @Test
     void theClusterBeginsWithTheAlerts() throws Exception {
         Seen seen = draw(tour(), view(END, "", ""));
-        seen.assertHas("suggest | ThrottledTooLong", " ms | 200m | limits.cpu: ");
-        seen.assertHas("indexer | NodeCpuContention", "limits.cpu: ");
-        seen.assertHas("basket | Oom", "256Mi | Look for a leak, then limits.memory: 368Mi");
+        seen.assertHas("suggest | ThrottledTooLong", " ms | 200m | 800m for limits.cpu");
+        seen.assertHas("indexer | NodeCpuContention", "m for limits.cpu");
+        seen.assertHas("basket | Oom", "256Mi | 512Mi for limits.memory. Look for a leak.");
         assertFalse(seen.has("| auth |") || seen.has("unknown |"), seen::toString);
         draw(tour(), view(END + 7_200, "", "")).assertHas("unknown", "No data");
     }

@@ -14,6 +14,7 @@ import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.kubelet.Workload;
+import io.kubepods.sizing.FirstEstimate;
 import io.kubepods.sizing.PodSizer;
 import java.math.BigDecimal;
 import java.util.List;
@@ -102,7 +103,7 @@ final class SimulatedContainer {
         long limit = Resource.MEMORY.limit(resources);
         PodSizer sizer = new PodSizer(
                 PodSpec.of(List.of(), List.of(new ContainerSpec("c", resources, false))), Quantities.NONE, 0);
-        sizer.add("c", ooms > 0 ? needs.afterKill(limit, limit, false) : needs, Set.of(), null);
+        sizer.add("c", ooms > 0 ? needs.afterKill(FirstEstimate.of(Resource.MEMORY, limit)) : needs, Set.of(), null);
         return sizer.result("", "", Workload.NONE).containers().get(0);
     }
 

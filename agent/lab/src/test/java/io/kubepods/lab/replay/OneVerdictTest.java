@@ -118,7 +118,7 @@ class OneVerdictTest {
                 2,
                 "160Mi",
                 "state: {waiting: {reason: CrashLoopBackOff}}, " + lastExit("exitCode: 137, reason: OOMKilled"));
-        expect(explain("deploy/web"), "rollout undo", "limits.memory from 160Mi to 272Mi", "!set resources");
+        expect(explain("deploy/web"), "rollout undo", "limits.memory from 160Mi to 320Mi", "!set resources");
     }
 
     @Test
@@ -127,14 +127,14 @@ class OneVerdictTest {
                 1,
                 "160Mi",
                 "state: {waiting: {reason: CrashLoopBackOff}}, " + lastExit("exitCode: 137, reason: OOMKilled"));
-        expect(PluginTexts.of(commands.incidents("shop"), Scene.NOW), "limits.memory from 160Mi to 272Mi");
+        expect(PluginTexts.of(commands.incidents("shop"), Scene.NOW), "limits.memory from 160Mi to 320Mi");
     }
 
     @Test
     void aFullHeapOfDotNetGetsAValue() throws Exception {
         revision(1, "160Mi", CRASHED);
         log("Unhandled exception. System.OutOfMemoryException: Insufficient memory");
-        expect(explain("deploy/web"), ".NET ran out of heap", "--limits=memory=272Mi");
+        expect(explain("deploy/web"), ".NET ran out of heap", "--limits=memory=320Mi");
     }
 
     @Test

@@ -29,7 +29,6 @@ import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.report.reporter.IncidentReporter;
-import io.kubepods.report.reporter.PodReporter;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Reports;
 import java.time.Duration;
@@ -164,26 +163,27 @@ public final class VerdictEvents {
                 .filter(each -> !reportedLeaks.contains(identity(each, now)))
                 .limit(LEAKS_AT_ONCE)
                 .forEach(each -> {
-                    if (reportLeak(model, each, now)) {
+                    if (reportLeak(each, now)) {
                         reportedLeaks.add(identity(each, now));
                     }
                 });
     }
 
     /** Returns false to try again. */
-    private boolean reportLeak(NodeModel model, ContainerState container, Instant now) {
-        return PodReporter.problems(model, container.pod(), now).stream()
-                .filter(each ->
-                        each.id().equals(MemoryGrows.ID) && container.name().equals(each.container()))
-                .allMatch(problem -> events.offer(new PodEvent(
-                        now,
-                        container.pod().namespace(),
-                        container.pod().name(),
-                        container.pod().uid(),
-                        container.name() + "/leak",
-                        "MemoryGrows",
-                        EventText.of(subject(container.name()), problem),
-                        identity(container, now))));
+    private boolean reportLeak(ContainerState container, Instant now) {
+        return new Reports(sampler)
+                .diagnosis().lasting(container.pod()).stream()
+                        .filter(each -> each.id().equals(MemoryGrows.ID)
+                                && container.name().equals(each.container()))
+                        .allMatch(problem -> events.offer(new PodEvent(
+                                now,
+                                container.pod().namespace(),
+                                container.pod().name(),
+                                container.pod().uid(),
+                                container.name() + "/leak",
+                                "MemoryGrows",
+                                EventText.of(subject(container.name()), problem),
+                                identity(container, now))));
     }
 
     /** The next agent computes the same value. */

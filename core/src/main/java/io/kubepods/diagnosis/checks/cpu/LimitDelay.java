@@ -13,6 +13,7 @@ import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.throttling.ContentionDelay;
 import io.kubepods.measure.throttling.Delay;
 import io.kubepods.measure.throttling.DelayEstimator;
+import java.util.List;
 import java.util.Objects;
 
 /** The title and the severity of all kinds of throttling. Both come from the delay that one CPU limit causes. */
@@ -48,6 +49,12 @@ final class LimitDelay {
 
     boolean isWarning() {
         return recurring.exists() && (!isJob() || slowdown() >= SLOW_JOB);
+    }
+
+    /** Removes the fix if the delay is known to be below the threshold. */
+    Problem.Builder withoutNeedlessFix(Problem.Builder problem) {
+        boolean isHarmless = hasDelayInTitle() && seconds() < threshold && !isJob();
+        return isHarmless ? problem.fix(List.of()).lacks(null) : problem;
     }
 
     /** True if the limit only slows the catching up after a wait for neighbours. A higher limit would hardly help. */

@@ -25,7 +25,7 @@ public final class PodThrottled implements Check {
                         "pod_throttled",
                         Scope.RUNNING_CONTAINER,
                         "Like `throttled`, but by the CPU limit that the pod's containers share. The container's own counters may show nothing.",
-                        "Raise the pod's CPU limit. That is `spec.resources.limits.cpu`, or else the sum of the containers' `limits.cpu`."
+                        "Raise the pod's CPU limit if this is a warning. That is `spec.resources.limits.cpu`, or else the sum of the containers' `limits.cpu`."
                                 + " If a sidecar uses 60 % of the limit or more, give the sidecar a limit of its own instead.",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING)
@@ -51,7 +51,7 @@ public final class PodThrottled implements Check {
         Problem.Builder problem = Throttled.problem(delay, pods, cpu).fix(fix(facts.spec()));
         Measurements sidecar = busySidecar(facts);
         if (sidecar == null) {
-            return Result.of(problem);
+            return Result.of(delay.withoutNeedlessFix(problem));
         }
         String name = sidecar.container();
         if (name.equals(facts.container())) {
@@ -62,10 +62,11 @@ public final class PodThrottled implements Check {
                     .evidence("The sidecar used " + cores(sidecar.cpu().cores()) + ".");
         }
         Edit edit = new Edit(name, "limits.cpu", null, cores(BusySidecar.fittingMillis(facts.spec()) / 1e3));
-        return Result.of(problem.fix(
+        problem.fix(
                 "Set " + edit.words()
                         + ", and find out why it is so busy. It may use up a higher limit of the pod too.",
-                edit));
+                edit);
+        return Result.of(delay.withoutNeedlessFix(problem));
     }
 
     private static @Nullable Measurements busySidecar(Facts facts) {

@@ -38,7 +38,7 @@ public final class Throttled implements Check {
                         "The container used up its own CPU limit in at least 5 % of the periods of the last minute, and waited for at least 0.6 s."
                                 + " It is a warning if the limit delayed its work by 150 ms (`--throttle.delay-threshold`) in 3 of the last 15 minutes,"
                                 + " or if it never catches up. It is also a warning after five delays within an hour, if each is at least four times that threshold. The container's first five minutes do not count. Neither does throttling that only follows a wait for neighbours. For a Job, it is a warning only if throttling also makes the Job take 25 % longer.",
-                        "Raise `limits.cpu`, or let the program run fewer threads at once. `advise` has a value."
+                        "Raise `limits.cpu` if this is a warning. Or let the program run fewer threads at once."
                                 + " If its only work is an exec probe, make that cheaper or rarer. [More remedies](README.md#remedies).",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING)
@@ -63,7 +63,8 @@ public final class Throttled implements Check {
         if (BusySidecar.isCapped(facts.spec(), facts.measured().container())) {
             problem.fix("Find out why this sidecar is so busy. With a higher limit, it may use up that of the pod.");
         }
-        return Result.of(ExecProbeEvidence.addTo(RuntimeEvidence.addToThrottling(problem, facts.measured(), own), cpu));
+        ExecProbeEvidence.addTo(RuntimeEvidence.addToThrottling(problem, facts.measured(), own), cpu);
+        return Result.of(delay.withoutNeedlessFix(problem));
     }
 
     static Problem.Builder problem(LimitDelay delay, Measurements.Throttling limit, Measurements.Cpu cpu) {

@@ -28,7 +28,7 @@ public final class ThrottledInBursts implements Check {
                         "throttled_in_bursts",
                         Scope.RUNNING_CONTAINER,
                         "Requests that arrive in a burst are slow, although averages look fine. Overall, less than 25 % of the periods were throttled. But the share reached 50 % in one second of the last minute, or in 36 seconds of the last hour. It is a warning under the same conditions as `throttled`, however few periods are throttled.",
-                        "Raise `limits.cpu` until it covers the bursts. The request can stay.",
+                        "Raise `limits.cpu` if this is a warning. The limit must cover the bursts, and the request can stay.",
                         Set.of(ListenOverflows.class))
                 .alerts(LimitDelay.TRIGGER);
     }
@@ -56,7 +56,8 @@ public final class ThrottledInBursts implements Check {
                             && !isTooEarly
                             && !byPod.onlyFollowsNeighbours()
                             && Throttled.hasBurst(cpu, pods))) {
-                return Result.of(problem(byPod, cpu, pods).fix(PodThrottled.fix(facts.spec())));
+                return Result.of(
+                        byPod.withoutNeedlessFix(problem(byPod, cpu, pods).fix(PodThrottled.fix(facts.spec()))));
             }
         }
         if (own == null || byOwn == null || byOwn.onlyFollowsNeighbours()) {
@@ -65,8 +66,8 @@ public final class ThrottledInBursts implements Check {
         if (isOwnWarning || (!isTooEarly && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS))) {
             Problem.Builder problem =
                     problem(byOwn, cpu, own).fix(Raise.limit(Resource.CPU)).then("The limit must cover the bursts.");
-            return Result.of(
-                    ExecProbeEvidence.addTo(RuntimeEvidence.addToThrottling(problem, facts.measured(), own), cpu));
+            ExecProbeEvidence.addTo(RuntimeEvidence.addToThrottling(problem, facts.measured(), own), cpu);
+            return Result.of(byOwn.withoutNeedlessFix(problem));
         }
         return Result.FINE;
     }

@@ -7,7 +7,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
@@ -19,11 +18,9 @@ import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.ContainerExit;
-import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.MemoryBound;
 import io.kubepods.model.runtime.RuntimeSettings;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +29,6 @@ public final class MemoryNearLimit implements Check {
     public static final String ID = "memory_near_limit";
 
     private static final double LOOKS_FULL = 0.8;
-
-    /** The warning begins this far below the threshold. Up to this much of the working set may be cache. */
-    private static final double MARGIN = 0.05;
 
     /** From 58 on, the working set is above the threshold. */
     static final Trigger TRIGGER = Trigger.after(Alert.MEMORY_NEAR_LIMIT, 14).fromSeverity(58);
@@ -79,7 +73,7 @@ public final class MemoryNearLimit implements Check {
         }
         return Result.of(problem.severity(severity(share, facts))
                 .evidence(parts(memory))
-                .fix(fix(facts, workingSet, limit))
+                .fix(fix(facts, limit))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }
@@ -93,24 +87,12 @@ public final class MemoryNearLimit implements Check {
                                         - facts.thresholds().memory()));
     }
 
-    /** The usual advice leaves too little room for a lower threshold, so the alert would return. */
-    private static Raise raise(Facts facts, long workingSet, long limit) {
-        Raise raise = Raise.limit(Resource.MEMORY);
-        double threshold = facts.thresholds().memory();
-        if (threshold >= Thresholds.DEFAULT.memory()) {
-            return raise;
-        }
-        long enough = Resource.MEMORY.roundLimit(Math.round(workingSet / (threshold - 2 * MARGIN)));
-        return raise.with(
-                List.of(Edit.of(raise.setting(), limit(limit), QuantityText.bytes(enough))), Raise.Source.ESTIMATE);
-    }
-
-    private static Step fix(Facts facts, long workingSet, long limit) {
+    private static Step fix(Facts facts, long limit) {
         Heap heap = facts.measured().runtimeOrUnknown().heap();
         return heap != null && heap.isWholeRuntime() && heap.mayFollow(limit) && heap.bytes() > heap.fittingBytes(limit)
                 ? new Step.Advice("Set " + heap.optionFor(heap.fittingBytes(limit), limit)
                         + ". As long as that option follows the limit, the program may fill a higher one too.")
-                : raise(facts, workingSet, limit);
+                : Raise.limit(Resource.MEMORY);
     }
 
     private static boolean wasOomKilled(Facts facts) {
@@ -144,7 +126,7 @@ public final class MemoryNearLimit implements Check {
     }
 
     static boolean isNear(double shareWithoutCache, Facts facts) {
-        return shareWithoutCache >= facts.thresholds().memory() - MARGIN;
+        return shareWithoutCache >= facts.thresholds().memoryWarning();
     }
 
     /** Leaves out what the kernel can free. Returns NaN without a working set or a limit. */

@@ -1,12 +1,12 @@
 package io.kubepods.diagnosis.checks.runtime;
 
 import io.kubepods.diagnosis.Edit;
-import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.runtime.Heap;
+import io.kubepods.sizing.FirstEstimate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -60,21 +60,21 @@ public final class HeapFixes {
             return problem.fix(lower + ".", edit);
         }
         if (fitting >= heap.bytes()) {
-            return problem.fix(raise(heap, limit));
+            return problem.fix(raise(limit, FirstEstimate.forHeap(heap, limit)));
         }
         if (heap.mayFollow(limit)) {
             return problem.fix(lower + ". A higher limit helps only if the option is not computed from it.", edit);
         }
         if (heap.isWholeRuntime() || usedBytes <= fitting * 2 / 3) {
-            return problem.fix(
-                    lower + ", or raise limits.memory to " + HumanUnits.limit(heap.fittingLimit()) + ".", edit);
+            return problem.fix(lower + ".", edit)
+                    .then(raise(limit, heap.fittingLimit()).when(Raise.When.IF_NEEDED));
         }
-        return problem.fix(raise(heap, limit)).then("A smaller heap may not hold its data.");
+        return problem.fix(raise(limit, FirstEstimate.forHeap(heap, limit)))
+                .then("A smaller heap may not hold its data.");
     }
 
-    private static Raise raise(Heap heap, long limit) {
-        Edit edit = Edit.of(
-                Resource.MEMORY.limitName, QuantityText.bytes(limit), QuantityText.bytes(heap.nextLimit(limit)));
+    private static Raise raise(long limit, long next) {
+        Edit edit = Edit.of(Resource.MEMORY.limitName, QuantityText.bytes(limit), QuantityText.bytes(next));
         return Raise.limit(Resource.MEMORY).with(List.of(edit), Raise.Source.ESTIMATE);
     }
 }

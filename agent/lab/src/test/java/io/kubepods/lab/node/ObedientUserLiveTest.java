@@ -1,0 +1,63 @@
+package io.kubepods.lab.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.agent.support.Exposition;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Follows only Alertmanager's messages on a real cluster. {@code agent/lab/obey/guest.sh} has the steps. */
+class ObedientUserLiveTest {
+    private static final Pattern RAISE = Pattern.compile("(?m)^(\\d+) (\\w+) .*Raise limits\\.\\w+ to (\\w+)");
+
+    /** The agent is scraped, the rule runs, and Alertmanager waits for the group. A message in that time may still have the old value. */
+    private static final int GRACE_SECONDS = 120;
+
+    @Test
+    @Timeout(value = 75, unit = TimeUnit.MINUTES)
+    void twoValuesCureAThrottledServerAndAnOomKill() throws IOException, InterruptedException {
+        NodeLab lab = new NodeLab("obey");
+        lab.run("cluster", Map.of("IMAGES", lab.packageProduct(), "TIMEOUT", "4200"));
+        System.out.println(lab.text("messages") + lab.text("values"));
+
+        List<String[]> values =
+                lab.text("values").lines().map(line -> line.split(" ", -1)).toList();
+        for (String workload : List.of("web", "loader")) {
+            long count =
+                    values.stream().filter(each -> each[1].equals(workload)).count();
+            assertTrue(count == 1 || count == 2, workload + " has had " + count + " values");
+        }
+        RAISE.matcher(lab.text("messages"))
+                .results()
+                .forEach(message -> assertTrue(
+                        values.stream()
+                                .noneMatch(each -> each[1].equals(message.group(2))
+                                        && each[2].equals(message.group(3))
+                                        && Long.parseLong(each[0]) + GRACE_SECONDS < Long.parseLong(message.group(1))),
+                        () -> "It asks for a value that was tried: " + message.group()));
+
+        for (JsonNode pod : JsonMapper.shared().readTree(lab.text("pods")).path("items")) {
+            JsonNode status = pod.at("/status/containerStatuses/0");
+            assertTrue(
+                    status.path("ready").asBoolean()
+                            && status.path("restartCount").asInt() == 0,
+                    status::toString);
+            assertEquals(
+                    List.of(),
+                    Exposition.of(Exposition.parse(lab.text("metrics")), "kubepods_container_problem").stream()
+                            .filter(each -> each.label("pod")
+                                    .equals(pod.at("/metadata/name").asString()))
+                            .filter(each -> each.label("problem").matches(".*(throttled|oom|memory).*"))
+                            .filter(each -> !each.label("severity").equals("info"))
+                            .toList());
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.kubepods.agent.alert;
+
+import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.TestPod;
+import io.kubepods.agent.support.WorkloadAlerts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/** A user who reads only the firing alerts by workload, and sets their value. Each rollout lands on any of three nodes of eight cores. */
+public final class ObedientUser implements AutoCloseable {
+    public static final int SCRAPE_SECONDS = 30;
+
+    /** The slowest alert opens a quarter of an hour after a start. */
+    private static final int CALM_SECONDS = 18 * 60;
+
+    public final List<AlertNode> nodes = new ArrayList<>();
+
+    /** At each scrape. */
+    public final List<List<WorkloadAlerts.Firing>> alerts = new ArrayList<>();
+
+    final Need need;
+    final List<Replica> replicas = new ArrayList<>();
+
+    /** The first limit, and each value that was set. */
+    final List<Integer> limits = new ArrayList<>();
+
+    final List<String> log = new ArrayList<>();
+    int now;
+    int changedAt;
+
+    private final Random random;
+    private final WorkloadAlerts rules = new WorkloadAlerts();
+    private final String kind;
+    private final boolean resizes;
+    private int created;
+    private int readsAt = Integer.MAX_VALUE;
+
+    record Replica(AlertNode node, TestPod pod, int startedAt) {}
+
+    public ObedientUser(Path directory, long seed) throws IOException {
+        random = new Random(new SplittableRandom(seed).nextLong());
+        need = Need.random(random);
+        kind = random.nextInt(3) == 0 ? "StatefulSet" : "Deployment";
+        resizes = random.nextInt(4) == 0;
+        limits.add(need.limit());
+        log.add(need + " in a " + kind + (resizes ? ", resized in place" : ""));
+        for (int i = 0; i < 3; i++) {
+            AlertNode node = new AlertNode(directory.resolve("node-" + i), "verdicts", SCRAPE_SECONDS);
+            node.setSize("8", "32Gi");
+            nodes.add(node);
+        }
+    }
+
+    int limit() {
+        return limits.get(limits.size() - 1);
+    }
+
+    public void play() throws IOException {
+        ObedienceJudge judge = new ObedienceJudge(this);
+        pass();
+        rollOut(1 + random.nextInt(2));
+        while (now - changedAt < CALM_SECONDS || readsAt != Integer.MAX_VALUE) {
+            replicas.forEach(each -> need.run(each.pod, now - each.startedAt));
+            if (pass()) {
+                judge.checkScrape(firing());
+                readsAt = wanted() > limit() ? Math.min(readsAt, now + 5 + random.nextInt(300)) : readsAt;
+            }
+            if (now == readsAt) {
+                obey();
+                judge.checkValue();
+            }
+        }
+        judge.checkEnd(firing());
+    }
+
+    /** Returns true if the second has ended with a scrape. */
+    private boolean pass() throws IOException {
+        boolean isScraped = now++ % SCRAPE_SECONDS == 0;
+        for (AlertNode node : nodes) {
+            node.pass(1);
+            if (isScraped) {
+                rules.add(node.scrapes.get(node.scrapes.size() - 1), now);
+            }
+        }
+        if (isScraped) {
+            alerts.add(rules.firing());
+        }
+        return isScraped;
+    }
+
+    private List<WorkloadAlerts.Firing> firing() {
+        return alerts.get(alerts.size() - 1);
+    }
+
+    private int wanted() {
+        return (int) firing().stream()
+                .mapToDouble(WorkloadAlerts.Firing::value)
+                .filter(Double::isFinite)
+                .max()
+                .orElse(0);
+    }
+
+    private void obey() {
+        readsAt = Integer.MAX_VALUE;
+        if (wanted() <= limit()) {
+            return;
+        }
+        limits.add(wanted());
+        log.add(now + " s: sets " + limit());
+        changedAt = now;
+        if (resizes) {
+            replicas.forEach(each -> each.pod.resize(cpuMillis(), mebibytes()));
+        } else {
+            rollOut(replicas.size());
+        }
+    }
+
+    private void rollOut(int count) {
+        replicas.forEach(each -> each.pod.delete());
+        replicas.clear();
+        for (int i = 0; i < count; i++) {
+            AlertNode node = nodes.get(random.nextInt(nodes.size()));
+            TestPod pod = node.create(kind, "shop", "web-" + (kind.equals("StatefulSet") ? i : created++))
+                    .withLimits(cpuMillis(), mebibytes())
+                    .startNow();
+            if (need.kind() == Need.Kind.PROBE) {
+                pod.addLivenessProbe();
+            }
+            log.add(now + " s: " + pod.name + " starts on node " + nodes.indexOf(node));
+            replicas.add(new Replica(node, pod, now));
+        }
+    }
+
+    private int cpuMillis() {
+        return need.isOfMemory() ? 200 : limit();
+    }
+
+    private int mebibytes() {
+        return need.isOfMemory() ? limit() : 256;
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(AlertNode::close);
+    }
+}

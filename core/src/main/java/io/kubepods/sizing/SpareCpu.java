@@ -1,0 +1,66 @@
+package io.kubepods.sizing;
+
+import static io.kubepods.measure.needs.Resource.CPU;
+
+import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.CpuObserver;
+import io.kubepods.measure.needs.Needs;
+import io.kubepods.measure.needs.Needs.Need;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Resources;
+import org.jspecify.annotations.Nullable;
+
+/** Bounds the CPU limit of a container that never catches up. Such a container may use any limit in full, and make its neighbours wait. */
+final class SpareCpu {
+    /** Of the node's CPUs. The rest is for the neighbours' bursts, and for system services. */
+    private static final double HIGHEST_USE = 0.75;
+
+    private SpareCpu() {}
+
+    static Needs cap(Needs needs, NodeModel model, @Nullable Pod pod, String container) {
+        long allocatable = model.node().get(0).status().allocatable().cpuMillis();
+        if (pod == null || allocatable <= 0) {
+            return needs;
+        }
+        PodSpec spec = pod.info().spec();
+        Resources own = spec.container(container).resources();
+        long now = CPU.limit(own) > 0 ? CPU.limit(own) : CPU.limit(spec.podLevel());
+        long spare = spare(model, pod, container, allocatable) / Resource.CORE * Resource.CORE;
+        long most = Math.max(Math.max(spare, Resource.CORE), CPU.request(own));
+        if (needs.cpuLimit().amount() <= Math.max(most, now)) {
+            return needs;
+        }
+        boolean isWorthRollout = most >= CpuObserver.LEAST_RAISE * now;
+        long limit = isWorthRollout ? most : now;
+        // The measured use can be slightly above the limit, and a limit must cover its request.
+        Need request = needs.cpuRequest().withAmount(Math.min(needs.cpuRequest().amount(), limit));
+        return new Needs(
+                request,
+                new Need(limit, Basis.Kind.NODE_SIZE),
+                needs.memoryRequest(),
+                needs.memoryLimit(),
+                needs.observed());
+    }
+
+    /** The replicas on this node share it, because all of them get the new limit. Batch work can wait. */
+    private static long spare(NodeModel model, Pod pod, String container, long allocatable) {
+        double left = HIGHEST_USE * allocatable;
+        int replicas = 0;
+        for (ContainerState each : model.shownContainers()) {
+            Pod other = each.pod().pod();
+            double cores = each.history().coresLastMinute();
+            if (other != null
+                    && each.name().equals(container)
+                    && WorkloadId.of(other).equals(WorkloadId.of(pod))) {
+                replicas++;
+            } else if (cores > 0 && (other == null || !other.runsToCompletion())) {
+                left -= Resource.CORE * cores;
+            }
+        }
+        return Math.round(left / Math.max(1, replicas));
+    }
+}
