@@ -323,13 +323,15 @@ spec:
             "%.1f" $value) }} Its memory grows steadily, so look for a leak. A higher
             limit only gains time.{{ end }} {{- if ge $value 1.0 }} Raise {{ $labels.setting
             }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.{{ end
-            }} Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload
-            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace
-            }} --since 1d'
+            }} Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else
+            }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since
+            1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
-          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
-            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ if eq $labels.problem
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
+            $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}{{ if eq $labels.problem
             "killed" }} probably{{ end }} ran out of memory.'
         expr: |
           max without (
@@ -354,12 +356,12 @@ spec:
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
-            ) < ignoring (limit) group_left () max without (
+              last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
+            ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+              last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             )
           )
         labels:
@@ -373,12 +375,15 @@ spec:
             }} Its memory grows steadily, so look for a leak. A higher limit only gains
             time.{{ end }} {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf
             "%.0f" $value }}Mi, and the memory request with it.{{ end }} Run: kubectl
-            kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
-            "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d'
+            kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print
+            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
-          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
-            }} {{ $labels.namespace }}/{{ $labels.workload }} keeps running out of memory.'
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
+            $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps running out
+            of memory.'
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
@@ -398,7 +403,7 @@ spec:
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
               last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
-            ) < ignoring (limit) group_left () max without (
+            ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
@@ -412,13 +417,15 @@ spec:
           description: '{{ if eq $labels.resource "ephemeral-storage" }}It exceeded a
             storage limit, or the node was short of disk space. {{- else if eq $labels.resource
             "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{
-            end }} Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload
-            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace
-            }} --since 1d'
+            end }} {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }} Run:
+            kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain
+            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
-          summary: A kubelet has evicted a pod of {{ $labels.workload_kind }} {{ $labels.namespace
-            }}/{{ $labels.workload }}.
+          summary: A kubelet has evicted a pod of {{ if eq $labels.workload "*" }}batch
+            work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace
+            }}/{{ $labels.workload }}{{ end }}.
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by, setting,
@@ -433,12 +440,15 @@ spec:
           description: 'Other replicas may still work. {{- if gt $value 1e9 }} The node
             cannot spare more CPU, so add replicas instead of raising the limit. {{- else
             if ge $value 1.0 }} Raise limits.cpu to {{ printf "%.0f" $value }}m.{{ end
-            }} Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload
-            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace
-            }} --since 1d'
+            }} Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else
+            }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since
+            1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
-          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
-            }} {{ $labels.namespace }}/{{ $labels.workload }} is down, or keeps failing.'
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
+            $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is down, or keeps
+            failing.'
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by, problem, setting,
@@ -456,14 +466,16 @@ spec:
             $labels.limit }} of {{ . }}{{ end }} makes a probe fail. {{- if gt $value
             1e9 }} The node cannot spare more CPU, so add replicas instead of raising
             the limit. {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{
-            printf "%.0f" $value }}m.{{ end }} Run: kubectl kubepods explain {{ print
-            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }} -n {{ $labels.namespace }} --since 1d'
+            printf "%.0f" $value }}m.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
-          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
-            }} {{ $labels.namespace }}/{{ $labels.workload }} keeps restarting while it
-            is throttled.'
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
+            $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps restarting
+            while it is throttled.'
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
@@ -476,12 +488,12 @@ spec:
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
-            ) < ignoring (limit) group_left () max without (
+              last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
+            ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
+              last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
             )
           )
         labels:
@@ -496,12 +508,13 @@ spec:
             1e9 }} The node cannot spare more CPU, so add replicas instead of raising
             the limit. {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{
             printf "%.0f" $value }}m.{{ end }} If no client waits, you can accept the
-            delay instead. Run: kubectl kubepods explain {{ print $labels.workload_kind
-            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n
-            {{ $labels.namespace }}'
+            delay instead. Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{
+            else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
-          summary: A CPU limit keeps delaying the work of {{ $labels.workload_kind }}
-            {{ $labels.namespace }}/{{ $labels.workload }}.
+          summary: A CPU limit keeps delaying the work of {{ if eq $labels.workload "*"
+            }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}.
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by, problem,
@@ -519,12 +532,12 @@ spec:
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
-            ) < ignoring (limit) group_left () max without (
+              last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
+            ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
+              last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
             )
           )
         labels:
@@ -535,14 +548,16 @@ spec:
             away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}
             {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead
             of raising the limit. {{- else if ge $value 1.0 }} Raise {{ $labels.setting
-            }} to {{ printf "%.0f" $value }}m.{{ end }} Run: kubectl kubepods explain
+            }} to {{ printf "%.0f" $value }}m, and a lower limit with it.{{ end }} Run:
+            kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain
             {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }} -n {{ $labels.namespace }}'
+            "" }}{{ end }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
-          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
-            }} {{ $labels.namespace }}/{{ $labels.workload }} keeps waiting for the CPUs
-            of its node.'
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
+            $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps waiting for
+            the CPUs of its node.'
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
@@ -558,14 +573,16 @@ spec:
           description: 'It rereads its files or waits for memory at {{ if match "^spec"
             $labels.setting }}the pod''s{{ else }}a{{ end }} limit{{ with $labels.limit
             }} of {{ . }}{{ end }}. {{- if ge $value 1.0 }} Raise {{ $labels.setting }}
-            to {{ printf "%.0f" $value }}Mi.{{ end }} Run: kubectl kubepods explain {{
-            print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }} -n {{ $labels.namespace }}'
+            to {{ printf "%.0f" $value }}Mi.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
-          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
-            }} {{ $labels.namespace }}/{{ $labels.workload }} is slowed down by a memory
-            limit.'
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
+            $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is slowed down
+            by a memory limit.'
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
@@ -578,12 +595,12 @@ spec:
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
-            ) < ignoring (limit) group_left () max without (
+              last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
+            ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+              last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             )
           )
         labels:
@@ -593,13 +610,15 @@ spec:
           description: 'At this rate, it reaches a limit in {{ printf "%.6f" $value |
             reReplaceAll `.*\.` "" | humanizeDuration }}. Look for a leak. A higher limit
             only delays the kill. {{- if ge $value 1.0 }} To gain time, raise {{ $labels.setting
-            }} to {{ printf "%.0f" $value }}Mi.{{ end }} Run: kubectl kubepods explain
-            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }} -n {{ $labels.namespace }}'
+            }} to {{ printf "%.0f" $value }}Mi.{{ end }} Run: kubectl kubepods {{ if eq
+            $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
+            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
+            }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
-          summary: The memory of container {{ $labels.container }} of {{ $labels.workload_kind
-            }} {{ $labels.namespace }}/{{ $labels.workload }} grows steadily.
+          summary: The memory of container {{ $labels.container }} of {{ if eq $labels.workload
+            "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} grows steadily.
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
@@ -617,12 +636,12 @@ spec:
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
-            ) < ignoring (limit) group_left () max without (
+              last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
+            ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+              last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             )
           )
         labels:
@@ -633,13 +652,15 @@ spec:
             }}the pod''s{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{
             end }}, and the kernel can free hardly any of it. {{- if ge $value 1.0 }}
             Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }} Run:
-            kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload
-            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace
-            }}'
+            kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain
+            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
-          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
-            }} {{ $labels.namespace }}/{{ $labels.workload }} is close to a memory limit.'
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
+            $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is close to a memory
+            limit.'
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
@@ -652,12 +673,12 @@ spec:
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
-            ) < ignoring (limit) group_left () max without (
+              last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
+            ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
               kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
             ) (
-              last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+              last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             )
           )
         labels:
@@ -666,13 +687,15 @@ spec:
         annotations:
           description: 'The runbook says what that means. {{- if ge $value 1.0 }} Raise
             {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }} Run: kubectl
-            kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
-            "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}'
+            kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print
+            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
-          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind
-            }} {{ $labels.namespace }}/{{ $labels.workload }} has the problem {{ $labels.problem
-            }}.'
+          summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
+            $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
+            }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} has the problem
+            {{ $labels.problem }}.'
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
@@ -787,55 +810,79 @@ spec:
         annotations:
           description: '{{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value
             1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }} {{-
-            if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind
-            }} {{ $labels.culprit }} uses far more CPU than it requests. If its work can
-            wait, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else
-            }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "limits.cpu: %.0fm"
-            $value }}{{ else }}a lower CPU limit{{ end }}{{ end }}{{ with $labels.container
-            }} for its container {{ . }}{{ end }}, and add the annotation kubepods-exporter/accept:
-            throttled. Otherwise raise requests.cpu of the waiting pods. {{- else if eq
-            $labels.cause "system_service" }} At those moments, this system service uses
-            much of the CPU time. Limit it, for example with CPUQuota of systemd. {{-
-            else if eq $labels.cause "low_requests" }} Some waiting pods request less
-            CPU than they use, or none. Set their requests.cpu higher. {{- else }} The
-            node is too full. Move pods to other nodes, or raise requests.cpu of the waiting
-            pods.{{ end }} {{ if $labels.workload }}Run: kubectl kubepods explain {{ print
-            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }} -n {{ $labels.namespace }} {{- else }}Run: kubectl kubepods explain
-            node/{{ or $labels.node $labels.instance }}{{ end }}'
+            if eq $labels.cause "workload" }} At those moments, the workload uses far
+            more CPU than it requests. If its work can wait, set limits.cpu to {{ with
+            $labels.recommended }}{{ . }}{{ else }}{{ if and $labels.workload (gt $value
+            0.0) }}{{ printf "%.0f" $value }}m{{ else }}half of its use{{ end }}{{ end
+            }}{{ with $labels.container }} for its container {{ . }}{{ end }}, and add
+            the annotation kubepods-exporter/accept: throttled. Keep its request, or set
+            a small one if it has none. If it serves clients, add the annotation kubepods-exporter/accept:
+            cpu_hog instead, and the waiting workloads get the alert. {{- else if eq $labels.cause
+            "container_runtime" }} At those moments, this part of Kubernetes uses much
+            of the CPU time. Do not limit it. Find out why it is so busy, for example
+            because many pods start. {{- else if eq $labels.cause "system_service" }}
+            At those moments, this system service uses much of the CPU time. Unless pods
+            depend on it, limit it, for example with CPUQuota of systemd. {{- else if
+            eq $labels.cause "low_requests" }} Some waiting pods request less CPU than
+            they need. Raise their requests.cpu. {{- else }} The node is full, so higher
+            requests do not help. Add nodes, or run fewer pods.{{ end }} {{ if $labels.workload
+            }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain
+            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }} {{- else }}Run: kubectl kubepods
+            explain node/{{ or $labels.node $labels.instance }}{{ end }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
           summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep
             waiting{{ end }} for the CPUs of {{ or $labels.node $labels.instance "its
             nodes" }}.'
         expr: |
-          max without (
-            pod, instance, node, recommended, leak, muted_by, setting,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
-          ) (
-            round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m]))
-            or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
+          (
+            min without (
+              pod, instance, node, recommended, leak, muted_by, setting,
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            ) (
+              round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m]))
+            )
+            or min without (
+              pod, instance, node, recommended, leak, muted_by, setting,
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            ) (
+              0 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])
+            )
+          ) unless ignoring (alert, problem, cause, setting) (
+            min without (
+              pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            ) (
+              last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])
+            ) != ignoring (limit) group_left () min without (
+              pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            ) (
+              last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])
+            )
           )
-          or last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload=""}[30m])
+          or last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload=""}[30m])
         labels:
           severity: warning
       - alert: KubepodsNodeMemoryStall
         annotations:
           description: '{{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value
             1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }} {{-
-            if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit
-            }} holds far more memory than it requests. Look for a leak. If it needs that
-            much, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else
-            }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "requests.memory:
-            %.0fMi" $value }}{{ else }}a higher request{{ end }}{{ end }}{{ with $labels.container
-            }} for its container {{ . }}{{ end }}, so that it gets a node with enough
-            room. {{- else if eq $labels.cause "system_service" }} This system service
-            holds much of the memory. Limit it, or raise the kubelet''s systemReserved.
-            {{- else }} The node is too full. Move pods to other nodes, and raise requests.memory
-            to what the pods use.{{ end }} {{ if $labels.workload }}Run: kubectl kubepods
-            explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
-            "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} {{- else }}Run:
-            kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end
-            }}'
+            if eq $labels.cause "workload" }} The workload holds far more memory than
+            it requests. Look for a leak. If it needs that much, raise requests.memory
+            to {{ with $labels.recommended }}{{ . }}{{ else }}{{ if and $labels.workload
+            (gt $value 0.0) }}{{ printf "%.0f" $value }}Mi{{ else }}its use{{ end }}{{
+            end }}{{ with $labels.container }} for its container {{ . }}{{ end }}, so
+            that it gets a node with enough room. {{- else if eq $labels.cause "container_runtime"
+            }} This part of Kubernetes holds much of the memory. Do not limit it, but
+            raise the kubelet''s kubeReserved. {{- else if eq $labels.cause "system_service"
+            }} This system service holds much of the memory. Limit it, or raise the kubelet''s
+            systemReserved. {{- else }} The node is full. Move pods to other nodes, and
+            raise requests.memory to what the pods use.{{ end }} {{ if $labels.workload
+            }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain
+            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }} {{- else }}Run: kubectl kubepods
+            explain node/{{ or $labels.node $labels.instance }}{{ end }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall
           summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep
             waiting{{ end }} for the memory of {{ or $labels.node $labels.instance "its
@@ -845,10 +892,10 @@ spec:
             pod, instance, node, recommended, leak, muted_by, setting,
             kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
           ) (
-            ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", exported_namespace="", workload!=""}[30m]) / 2^20)
-            or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload!=""}[30m])
+            ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[30m]) / 2^20)
+            or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[30m])
           )
-          or last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload=""}[30m])
+          or last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload=""}[30m])
         labels:
           severity: warning
     - interval: 1m

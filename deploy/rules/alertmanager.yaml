@@ -5,8 +5,12 @@ route:
   repeat_interval: 12h
   routes:
   - {matchers: [severity = critical, 'pod = ""', 'workload = ""'], group_by: [cluster, instance, alertname]}
-  - {matchers: [label_team = checkout], receiver: checkout}
-  - {matchers: [label_team = search], receiver: search}
+  - matchers: [label_team = checkout]
+    receiver: checkout
+    routes: # many workloads of a namespace can wait for one node's CPUs
+    - &waits {matchers: [alertname = KubepodsCpuContention], group_by: [cluster, namespace, alertname]}
+  - {matchers: [label_team = search], receiver: search, routes: [*waits]}
+  - *waits
 
 # Leaves out a symptom while its workload or pod has the alert that says more.
 inhibit_rules:

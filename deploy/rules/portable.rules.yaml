@@ -47,6 +47,7 @@ groups:
       description: >-
         {{ if eq $labels.resource "ephemeral-storage" }}It exceeded a storage limit, or the node was short of disk space.
         {{- else if eq $labels.resource "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{ end }}
+        {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -244,12 +245,14 @@ groups:
       summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the CPUs of {{ or $labels.node $labels.instance }}.'
       description: >-
         {{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}
-        {{- if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind }} {{ $labels.culprit }} uses far more CPU than it requests.
-        If its work can wait, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}a lower CPU limit{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
-        and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods.
-        {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time. Limit it, for example with CPUQuota of systemd.
-        {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they use, or none. Set their requests.cpu higher.
-        {{- else }} The node is too full. Move pods to other nodes, or raise requests.cpu of the waiting pods.{{ end }}
+        {{- if eq $labels.cause "workload" }} At those moments, the workload uses far more CPU than it requests.
+        If its work can wait, set limits.cpu to {{ with $labels.recommended }}{{ . }}{{ else }}half of its use{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }}, and add the annotation kubepods-exporter/accept: throttled. Keep its request, or set a small one if it has none. If it serves clients, add the annotation kubepods-exporter/accept: cpu_hog instead, and the waiting workloads get the alert.
+        {{- else if eq $labels.cause "container_runtime" }} At those moments, this part of Kubernetes uses much of the CPU time.
+        Do not limit it. Find out why it is so busy, for example because many pods start.
+        {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time.
+        Unless pods depend on it, limit it, for example with CPUQuota of systemd.
+        {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they need. Raise their requests.cpu.
+        {{- else }} The node is full, so higher requests do not help. Add nodes, or run fewer pods.{{ end }}
         Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
 
@@ -260,10 +263,10 @@ groups:
       summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the memory of {{ or $labels.node $labels.instance }}.'
       description: >-
         {{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}
-        {{- if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit }} holds far more memory than it requests. Look for a leak.
-        If it needs that much, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}a higher request{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
-        so that it gets a node with enough room.
+        {{- if eq $labels.cause "workload" }} The workload holds far more memory than it requests.
+        Look for a leak. If it needs that much, raise requests.memory to {{ with $labels.recommended }}{{ . }}{{ else }}its use{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }}, so that it gets a node with enough room.
+        {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes holds much of the memory. Do not limit it, but raise the kubelet's kubeReserved.
         {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
-        {{- else }} The node is too full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
+        {{- else }} The node is full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
         Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall

@@ -113,7 +113,7 @@ tests:
     - exp_labels: {alert: "node_cpu_contention", cause: "workload", culprit: "media/encoder", workload_kind: "Deployment", container: "c", setting: "limits.cpu", recommended: "2", node: "oak", severity: warning}
       exp_annotations:
         summary: media/encoder makes pods wait for the CPUs of oak.
-        description: "40 pods wait. At those moments, the Deployment media/encoder uses far more CPU than it requests. If its work can wait, set limits.cpu: 2 for its container c, and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods. Run: kubectl kubepods explain node/oak"
+        description: "40 pods wait. At those moments, the workload uses far more CPU than it requests. If its work can wait, set limits.cpu to 2 for its container c, and add the annotation kubepods-exporter/accept: throttled. Keep its request, or set a small one if it has none. If it serves clients, add the annotation kubepods-exporter/accept: cpu_hog instead, and the waiting workloads get the alert. Run: kubectl kubepods explain node/oak"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
 - interval: 1m
   input_series:
@@ -125,7 +125,7 @@ tests:
     - exp_labels: {alert: "node_cpu_contention", cause: "low_requests", node: "oak", severity: warning}
       exp_annotations:
         summary: Pods keep waiting for the CPUs of oak.
-        description: "One pod waits. Some waiting pods request less CPU than they use, or none. Set their requests.cpu higher. Run: kubectl kubepods explain node/oak"
+        description: "One pod waits. Some waiting pods request less CPU than they need. Raise their requests.cpu. Run: kubectl kubepods explain node/oak"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
 - interval: 1m
   input_series:
@@ -137,5 +137,5 @@ tests:
     - exp_labels: {alert: "node_memory_stall", cause: "workload", culprit: "media/encoder", workload_kind: "Deployment", container: "c", setting: "requests.memory", recommended: "3Gi", node: "oak", severity: warning}
       exp_annotations:
         summary: media/encoder makes pods wait for the memory of oak.
-        description: "5 pods wait. The Deployment media/encoder holds far more memory than it requests. Look for a leak. If it needs that much, set requests.memory: 3Gi for its container c, so that it gets a node with enough room. Run: kubectl kubepods explain node/oak"
+        description: "5 pods wait. The workload holds far more memory than it requests. Look for a leak. If it needs that much, raise requests.memory to 3Gi for its container c, so that it gets a node with enough room. Run: kubectl kubepods explain node/oak"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall

@@ -28,23 +28,23 @@ groups:
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
-        ) < ignoring (limit) group_left () max without (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
+        ) != ignoring (limit) group_left () max without (
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
         )
       )
     labels: {severity: warning, alert: oom}
     annotations:
-      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ if eq $labels.problem "killed" }} probably{{ end }} ran out of memory.'
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}{{ if eq $labels.problem "killed" }} probably{{ end }} ran out of memory.'
       description: >-
         {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
         {{- else }}The kernel killed a process at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
         {{- if match "1$" (printf "%.1f" $value) }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
         {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsOomLoop
@@ -67,7 +67,7 @@ groups:
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
           last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
-        ) < ignoring (limit) group_left () max without (
+        ) != ignoring (limit) group_left () max without (
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
@@ -76,12 +76,12 @@ groups:
       )
     labels: {severity: critical}
     annotations:
-      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} keeps running out of memory.'
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps running out of memory.'
       description: >-
         It was killed at least three times at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
         {{- if match "1$" (printf "%.1f" $value) }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
         {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsPodEvicted
@@ -94,11 +94,12 @@ groups:
       )
     labels: {severity: warning}
     annotations:
-      summary: 'A kubelet has evicted a pod of {{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}.'
+      summary: 'A kubelet has evicted a pod of {{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}.'
       description: >-
         {{ if eq $labels.resource "ephemeral-storage" }}It exceeded a storage limit, or the node was short of disk space.
         {{- else if eq $labels.resource "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+        {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsPodDown
@@ -112,12 +113,12 @@ groups:
       )
     labels: {severity: warning}
     annotations:
-      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} is down, or keeps failing.'
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is down, or keeps failing.'
       description: >-
         Other replicas may still work.
         {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
         {{- else if ge $value 1.0 }} Raise limits.cpu to {{ printf "%.0f" $value }}m.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
 
   - alert: KubepodsRestartsWhileThrottled
@@ -133,22 +134,22 @@ groups:
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
-        ) < ignoring (limit) group_left () max without (
+          last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
+        ) != ignoring (limit) group_left () max without (
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
+          last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
         )
       )
     labels: {severity: warning}
     annotations:
-      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} keeps restarting while it is throttled.'
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps restarting while it is throttled.'
       description: >-
         It was terminated at least twice, probably because {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
         {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
         {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }} --since 1d
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsThrottledTooLong
@@ -169,17 +170,17 @@ groups:
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
-        ) < ignoring (limit) group_left () max without (
+          last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
+        ) != ignoring (limit) group_left () max without (
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_cores{limit!="", exported_namespace=""}[30m])
+          last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
         )
       )
     labels: {severity: warning}
     annotations:
-      summary: 'A CPU limit keeps delaying the work of {{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}.'
+      summary: 'A CPU limit keeps delaying the work of {{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}.'
       description: >-
         Container {{ $labels.container }} waits for {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}
         {{- $digits := printf "%.4f" $value }}{{ if match "0000$" $digits }} all the time
@@ -187,7 +188,7 @@ groups:
         {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
         {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.{{ end }}
         If no client waits, you can accept the delay instead.
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
 
   - alert: KubepodsCpuContention
@@ -201,12 +202,12 @@ groups:
       )
     labels: {severity: warning}
     annotations:
-      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} keeps waiting for the CPUs of its node.'
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps waiting for the CPUs of its node.'
       description: >-
         {{ if eq $labels.problem "cpu_stolen" }}The hypervisor takes them away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}
         {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
-        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m, and a lower limit with it.{{ end }}
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsReclaiming
@@ -222,21 +223,21 @@ groups:
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
-        ) < ignoring (limit) group_left () max without (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
+        ) != ignoring (limit) group_left () max without (
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
         )
       )
     labels: {severity: warning}
     annotations:
-      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} is slowed down by a memory limit.'
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is slowed down by a memory limit.'
       description: >-
         It rereads its files or waits for memory at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}.
         {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsMemoryGrows
@@ -257,21 +258,21 @@ groups:
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
-        ) < ignoring (limit) group_left () max without (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
+        ) != ignoring (limit) group_left () max without (
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
         )
       )
     labels: {severity: warning}
     annotations:
-      summary: 'The memory of container {{ $labels.container }} of {{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} grows steadily.'
+      summary: 'The memory of container {{ $labels.container }} of {{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} grows steadily.'
       description: >-
         At this rate, it reaches a limit in {{ printf "%.6f" $value | reReplaceAll `.*\.` "" | humanizeDuration }}. Look for a leak. A higher limit only delays the kill.
         {{- if ge $value 1.0 }} To gain time, raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsMemoryNearLimit
@@ -287,21 +288,21 @@ groups:
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
-        ) < ignoring (limit) group_left () max without (
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
+        ) != ignoring (limit) group_left () max without (
           pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
           kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
         ) (
-          last_over_time(kubepods_alert_recommended_bytes{limit!="", exported_namespace=""}[30m])
+          last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
         )
       )
     labels: {severity: warning}
     annotations:
-      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} is close to a memory limit.'
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is close to a memory limit.'
       description: >-
         Its working set stays near {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
         {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsProblem
@@ -315,11 +316,11 @@ groups:
       )
     labels: {severity: warning}
     annotations:
-      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }} has the problem {{ $labels.problem }}.'
+      summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} has the problem {{ $labels.problem }}.'
       description: >-
         The runbook says what that means.
         {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
-        Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
   - alert: KubepodsNodeOom
@@ -421,26 +422,47 @@ groups:
   rules:
   - alert: KubepodsNodeCpuContention
     expr: |
-      max without (
-        pod, instance, node, recommended, leak, muted_by, setting,
-        kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
-      ) (
-        round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m]))
-        or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload!=""}[30m])
+      (
+        min without (
+          pod, instance, node, recommended, leak, muted_by, setting,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m]))
+        )
+        or min without (
+          pod, instance, node, recommended, leak, muted_by, setting,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          0 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])
+        )
+      ) unless ignoring (alert, problem, cause, setting) (
+        min without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])
+        ) != ignoring (limit) group_left () min without (
+          pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+        ) (
+          last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])
+        )
       )
-      or last_over_time(kubepods_alert{alert="node_cpu_contention", exported_namespace="", workload=""}[30m])
+      or last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload=""}[30m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the CPUs of {{ or $labels.node $labels.instance "its nodes" }}.'
       description: >-
         {{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }}
-        {{- if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind }} {{ $labels.culprit }} uses far more CPU than it requests.
-        If its work can wait, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "limits.cpu: %.0fm" $value }}{{ else }}a lower CPU limit{{ end }}{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
-        and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods.
-        {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time. Limit it, for example with CPUQuota of systemd.
-        {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they use, or none. Set their requests.cpu higher.
-        {{- else }} The node is too full. Move pods to other nodes, or raise requests.cpu of the waiting pods.{{ end }}
-        {{ if $labels.workload }}Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        {{- if eq $labels.cause "workload" }} At those moments, the workload uses far more CPU than it requests.
+        If its work can wait, set limits.cpu to {{ with $labels.recommended }}{{ . }}{{ else }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "%.0f" $value }}m{{ else }}half of its use{{ end }}{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }}, and add the annotation kubepods-exporter/accept: throttled. Keep its request, or set a small one if it has none. If it serves clients, add the annotation kubepods-exporter/accept: cpu_hog instead, and the waiting workloads get the alert.
+        {{- else if eq $labels.cause "container_runtime" }} At those moments, this part of Kubernetes uses much of the CPU time.
+        Do not limit it. Find out why it is so busy, for example because many pods start.
+        {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time.
+        Unless pods depend on it, limit it, for example with CPUQuota of systemd.
+        {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they need. Raise their requests.cpu.
+        {{- else }} The node is full, so higher requests do not help. Add nodes, or run fewer pods.{{ end }}
+        {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
 
@@ -450,20 +472,20 @@ groups:
         pod, instance, node, recommended, leak, muted_by, setting,
         kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
       ) (
-        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", exported_namespace="", workload!=""}[30m]) / 2^20)
-        or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload!=""}[30m])
+        ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[30m]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[30m])
       )
-      or last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace="", workload=""}[30m])
+      or last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload=""}[30m])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the memory of {{ or $labels.node $labels.instance "its nodes" }}.'
       description: >-
         {{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }}
-        {{- if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit }} holds far more memory than it requests. Look for a leak.
-        If it needs that much, set {{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "requests.memory: %.0fMi" $value }}{{ else }}a higher request{{ end }}{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }},
-        so that it gets a node with enough room.
+        {{- if eq $labels.cause "workload" }} The workload holds far more memory than it requests.
+        Look for a leak. If it needs that much, raise requests.memory to {{ with $labels.recommended }}{{ . }}{{ else }}{{ if and $labels.workload (gt $value 0.0) }}{{ printf "%.0f" $value }}Mi{{ else }}its use{{ end }}{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }}, so that it gets a node with enough room.
+        {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes holds much of the memory. Do not limit it, but raise the kubelet's kubeReserved.
         {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
-        {{- else }} The node is too full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
-        {{ if $labels.workload }}Run: kubectl kubepods explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }} -n {{ $labels.namespace }}
+        {{- else }} The node is full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
+        {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall

@@ -150,7 +150,9 @@ tests:
   - {alertname: KubepodsThrottledTooLong, eval_time: 31m}
 - interval: 1m
   input_series:
+  # The fullest node decides. An older agent has no value.
   - {series: 'kubepods_alert{alert="node_cpu_contention", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Rollout", workload="encoder", instance="a"}', values: '40 stale'}
+  - {series: 'kubepods_alert_recommended_cores{alert="node_cpu_contention", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Rollout", workload="encoder", instance="c"}', values: '3.7 stale'}
   - {series: 'kubepods_alert_recommended_cores{alert="node_cpu_contention", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Rollout", workload="encoder", instance="b"}', values: '2.2 stale'}
   alert_rule_test:
   - alertname: KubepodsNodeCpuContention
@@ -159,9 +161,31 @@ tests:
     - exp_labels: {alert: "node_cpu_contention", cause: "workload", culprit: "media/encoder", namespace: "media", workload_kind: "Rollout", workload: "encoder", severity: warning}
       exp_annotations:
         summary: "media/encoder makes pods wait for the CPUs of its nodes."
-        description: "Other pods wait. At those moments, the Rollout media/encoder uses far more CPU than it requests. If its work can wait, set limits.cpu: 2200m, and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods. Run: kubectl kubepods explain Rollout/encoder -n media"
+        description: "Other pods wait. At those moments, the workload uses far more CPU than it requests. If its work can wait, set limits.cpu to 2200m, and add the annotation kubepods-exporter/accept: throttled. Keep its request, or set a small one if it has none. If it serves clients, add the annotation kubepods-exporter/accept: cpu_hog instead, and the waiting workloads get the alert. Run: kubectl kubepods explain Rollout/encoder -n media"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
   - {alertname: KubepodsNodeCpuContention, eval_time: 31m}
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="node_cpu_contention", cause="container_runtime", culprit="/system.slice/containerd.service", node="oak"}', values: '3x5'}
+  - {series: 'kubepods_alert{alert="node_cpu_contention", cause="low_requests", muted_by="pod_alerts", node="elm"}', values: '3x5'}
+  - {series: 'kubepods_alert{alert="evicted", problem="evicted", resource="memory", culprit="shop/db-0", namespace="ci", workload_kind="Pod", workload="*", pod="build-7"}', values: '1x5'}
+  alert_rule_test:
+  - alertname: KubepodsNodeCpuContention
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: node_cpu_contention, cause: container_runtime, culprit: /system.slice/containerd.service, node: oak, severity: warning}
+      exp_annotations:
+        summary: "/system.slice/containerd.service makes pods wait for the CPUs of oak."
+        description: "3 pods wait. At those moments, this part of Kubernetes uses much of the CPU time. Do not limit it. Find out why it is so busy, for example because many pods start. Run: kubectl kubepods explain node/oak"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+  - alertname: KubepodsPodEvicted
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: evicted, problem: evicted, resource: memory, culprit: shop/db-0, namespace: ci, workload_kind: Pod, workload: "*", severity: warning}
+      exp_annotations:
+        summary: "A kubelet has evicted a pod of batch work in ci."
+        description: "The node was short of memory. The likely cause is shop/db-0. Run: kubectl kubepods incidents -n ci --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
 - interval: 1m
   input_series:
   - {series: 'kubepods_agent_build_info{job="old"}', values: '1x20'}

@@ -27,14 +27,14 @@
 #define SERVER POD "/server"
 #define NEIGHBOUR "/cgroup/neighbour"
 
-enum { SECONDS = 21, MAX_TASKS = 20000, MAX_SAMPLES = 1201, OTHER_THREADS = 16, NEIGHBOUR_MILLIS = 8000, NEIGHBOUR_SECONDS = 7 };
+enum { SECONDS = 21, MAX_TASKS = 20000, MAX_SAMPLES = 1201, OTHER_THREADS = 16, NEIGHBOUR_MILLIS = 8000, NEIGHBOUR_SECONDS = 7, BURSTS = SECONDS / NEIGHBOUR_SECONDS };
 
 // The columns of a sample.
-enum { CONTAINER_STAT = 0, CONTAINER_PRESSURE = 4, POD_STAT = 6, STALLED = 10, NEIGHBOUR_USAGE, NODE_WAITING, COLUMNS };
+enum { CONTAINER_STAT = 0, CONTAINER_PRESSURE = 4, POD_STAT = 6, STALLED = 10, NEIGHBOUR_USAGE, NODE_WAITING, NEIGHBOUR_PRESSURE, COLUMNS = NEIGHBOUR_PRESSURE + 2 };
 
 struct setup {
   const struct load *load;
-  long seed, limit_millis, burst_millis, request_millis, neighbour_ms, neighbour_limit_millis;
+  long seed, limit_millis, burst_millis, request_millis, neighbour_ms, neighbour_limit_millis, serving_request_millis;
 };
 
 struct task {
@@ -56,6 +56,7 @@ static struct run {
   atomic_int done;
   struct task tasks[MAX_TASKS];
   struct queue requests, others;
+  _Atomic double burst_latencies[BURSTS]; // of a neighbour that serves, in seconds
 } *run;
 
 static long samples[MAX_SAMPLES][COLUMNS];
@@ -141,9 +142,15 @@ static _Noreturn void *serve(void *from) {
 static _Noreturn void *keep_busy(void *of) {
   const struct setup *setup = of;
   // The reads of the pressure must not keep step with the neighbour in every case.
-  for (double begin = run->start + (setup->seed + setup->neighbour_ms) % 7 / 7.0;; begin += NEIGHBOUR_SECONDS) {
+  for (int burst = 0;; burst++) {
+    double begin = run->start + (setup->seed + setup->neighbour_ms) % 7 / 7.0 + burst * NEIGHBOUR_SECONDS;
     sleep_until(begin);
-    while (seconds_of(CLOCK_MONOTONIC) < begin + setup->neighbour_ms / 1e3) compute(1, false);
+    if (setup->serving_request_millis) {
+      compute(setup->neighbour_ms / 2.0, false); // two threads share each CPU
+      if (burst < BURSTS) run->burst_latencies[burst] = seconds_of(CLOCK_MONOTONIC) - begin; // the last thread's stays
+    } else {
+      while (seconds_of(CLOCK_MONOTONIC) < begin + setup->neighbour_ms / 1e3) compute(1, false);
+    }
   }
 }
 
@@ -184,6 +191,7 @@ static void create_cgroups(const struct setup *setup) {
     write_file(SERVER "/cpu.max.burst", "%ld", 100 * setup->burst_millis);
   }
   if (setup->request_millis) write_file(POD "/cpu.weight", "%ld", weight(setup->request_millis));
+  write_file(NEIGHBOUR "/cpu.weight", "%ld", weight(setup->serving_request_millis ? setup->serving_request_millis : NEIGHBOUR_MILLIS));
 }
 
 // The client
@@ -236,6 +244,8 @@ static void take_samples(void) {
     if (sample_count % 10) continue;
     row[CONTAINER_PRESSURE] = read_number(SERVER "/cpu.pressure", "some", "total=");
     row[CONTAINER_PRESSURE + 1] = read_number(SERVER "/cpu.pressure", "full", "total=");
+    row[NEIGHBOUR_PRESSURE] = read_number(NEIGHBOUR "/cpu.pressure", "some", "total=");
+    row[NEIGHBOUR_PRESSURE + 1] = read_number(NEIGHBOUR "/cpu.pressure", "full", "total=");
     row[NODE_WAITING] = read_number("/cgroup/cpu.pressure", "some", "total=");
   }
 }
@@ -260,6 +270,12 @@ static void print_run(const struct setup *setup) {
   printf(",\"quota_usec\":%ld,\"burst_usec\":%ld", setup->limit_millis ? 100 * setup->limit_millis : -1, 100 * setup->burst_millis);
   if (setup->neighbour_ms) printf(",\"request_millis\":%ld,\"neighbour_busy_ms\":%ld", setup->request_millis, setup->neighbour_ms);
   if (setup->neighbour_limit_millis) printf(",\"neighbour_limit_millis\":%ld", setup->neighbour_limit_millis);
+  if (setup->serving_request_millis) {
+    printf(",\"serving_request_millis\":%ld,\"neighbour_latencies\":[", setup->serving_request_millis);
+    for (int burst = 0; burst < BURSTS; burst++) printf("%s%.4f", burst ? "," : "", run->burst_latencies[burst]);
+    printf("]");
+    print_columns("neighbour_pressure", NEIGHBOUR_PRESSURE, COLUMNS);
+  }
   printf(",\"requests\":[");
   const char *separator = "";
   for (struct task *task = run->tasks; task < run->tasks + run->count; task++) {
@@ -290,7 +306,7 @@ static struct setup parse(const char *line) {
   for (const struct load *load = LOADS; load < LOADS + sizeof LOADS / sizeof *LOADS; load++) {
     if (strlen(load->name) != length || strncmp(load->name, line, length) != 0) continue;
     return (struct setup){load, option(line, ","), option(line, ",limit="), option(line, ",burst="), option(line, ",request="), option(line, ",neighbour="),
-                          option(line, ",neighbour-limit=")};
+                          option(line, ",neighbour-limit="), option(line, ",serving-request=")};
   }
   fprintf(stderr, "model-loads.h has no load for the case %s", line);
   exit(1);
@@ -323,7 +339,6 @@ int main(void) {
   if (mount("none", "/cgroup", "cgroup2", 0, NULL) != 0) fail("mount");
   write_file("/cgroup/cgroup.subtree_control", "+cpu", 0);
   mkdir(NEIGHBOUR, 0755);
-  write_file(NEIGHBOUR "/cpu.weight", "%ld", weight(NEIGHBOUR_MILLIS));
   run = mmap(NULL, sizeof *run, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   struct termios console;
   tcgetattr(STDIN_FILENO, &console);

@@ -30,7 +30,7 @@
 {{- $_ := set (last .) "expr" $expr }}
 {{- end }}
 
-{{- /* Narrows a portable alert to the chosen namespaces and to this DaemonSet. Takes a list: the root, and the alert. */}}
+{{- /* Narrows a portable alert to the chosen namespaces and to this DaemonSet. Takes a list: the root, the alert's traits, and the alert. */}}
 {{- define "kubepods-exporter.narrowPortable" }}
 {{- $settings := (first .).Values.prometheusRule }}
 {{- $rule := last . }}
@@ -38,7 +38,7 @@
 {{- if not (contains "kubepods-exporter" $name) }}
 {{- $_ := set $rule "expr" (replace ".*kubepods-exporter.*" $name $rule.expr) }}
 {{- end }}
-{{- if regexMatch "[$]labels[.](pod|workload)" $rule.annotations.summary }}
+{{- if (index . 1).ofNamespace }}
 {{- range $operator, $namespaces := dict "=~" $settings.namespaces "!~" $settings.excludedNamespaces }}
 {{- with join "|" $namespaces | replace "*" ".*" }}
 {{- $_ := set $rule "expr" (replace "}" (printf ", namespace%s%q}" $operator .) $rule.expr) }}
@@ -67,9 +67,14 @@
 {{- $_ := mergeOverwrite $rule.labels ($custom.labels | default dict) (pick $custom "severity") }}
 {{- with $custom.for }}
 {{- $_ := set $rule "for" . }}
-{{- /* The range of 30 minutes would count as waiting time, so even a brief problem would fire. */}}
-{{- if and (eq (first $).alerts "workloads") (contains "[30m]" $rule.expr) (regexMatch "[1-9]" .) }}
-{{- $_ := mergeOverwrite $rule (dict "expr" (replace "[30m]" "[5m]" $rule.expr) "keep_firing_for" "25m") }}
 {{- end }}
+{{- end }}
+
+{{- /* With a waiting time, a range of 30 minutes would count as waiting, so even a brief problem would fire. Takes a list: prometheusRule, the alert's traits, and the alert. */}}
+{{- define "kubepods-exporter.shortenRange" }}
+{{- $rule := last . }}
+{{- $custom := get (first .).customRules $rule.alert | default dict }}
+{{- with and (regexMatch "[1-9]" ($custom.for | default "")) (index . 1).exprWithShortRange }}
+{{- $_ := mergeOverwrite $rule (dict "expr" . "keep_firing_for" "25m") }}
 {{- end }}
 {{- end }}

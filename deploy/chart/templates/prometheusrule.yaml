@@ -27,6 +27,7 @@
 {{- else if eq .Values.metrics.profile "verdicts" }}
 {{- fail "metrics.profile=verdicts has no series for the classic alerts. Set prometheusRule.alerts=workloads." }}
 {{- end }}
+{{- $traits := printf "files/rules/%s.traits.yaml" $settings.alerts | .Files.Get | fromYaml }}
 {{- $owned := "namespace_pod:kubepods_alert:owned" }}
 {{- $groups := list }}
 {{- $names := list }}
@@ -37,7 +38,10 @@
 {{- $alert := $rule.alert | default (dig "labels" "alertname" "" $rule) }}
 {{- $names = append $names $rule.alert }}
 {{- if $rule.alert }}
-{{- if $isPortable }}{{ include "kubepods-exporter.narrowPortable" (list $ $rule) }}{{ end }}
+{{- if $isPortable }}
+{{- include "kubepods-exporter.shortenRange" (list $settings (get $traits $rule.alert) $rule) }}
+{{- include "kubepods-exporter.narrowPortable" (list $ (get $traits $rule.alert) $rule) }}
+{{- end }}
 {{- include "kubepods-exporter.labelAlert" (list $settings $rule) }}
 {{- include "kubepods-exporter.customizeAlert" (list $settings $rule) }}
 {{- else if eq $rule.record $owned }}

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param isLeak true if steady growth has led to an OOM kill
  * @param podLabels by their key
  * @param culprit the workload, pod or system service that has taken what the node lacks; null for other alerts
- * @param mutedBy {@link #BATCH} or {@link #NODE_ALERT} if the rules by workload leave the alert out; otherwise null
+ * @param mutedBy {@link #BATCH}, {@link #NODE_ALERT} or {@link #POD_ALERTS} if the rules by workload leave the alert out; otherwise null
  */
 public record AlertLabels(
         String alert,
@@ -38,6 +38,8 @@ public record AlertLabels(
     public static final String BATCH = "batch";
     public static final String NODE_ALERT = "node_alert";
 
+    public static final String POD_ALERTS = "pod_alerts";
+
     static AlertLabels ofNode(Alert alert, String problem, String cause) {
         return ofNode(alert, problem, cause, null);
     }
@@ -47,7 +49,8 @@ public record AlertLabels(
                 alert.label(), "", "", "", problem, cause, "", "", "", false, Workload.NONE, Map.of(), culprit, null);
     }
 
-    AlertLabels mutedByNode() {
+    /** An earlier reason stays. */
+    AlertLabels mutedBy(String reason) {
         return new AlertLabels(
                 alert,
                 namespace,
@@ -62,6 +65,6 @@ public record AlertLabels(
                 workload,
                 podLabels,
                 culprit,
-                requireNonNullElse(mutedBy, NODE_ALERT));
+                requireNonNullElse(mutedBy, reason));
     }
 }

@@ -1,10 +1,13 @@
 package io.kubepods.alert;
 
-import io.kubepods.diagnosis.Acceptance;
+import static java.util.Objects.requireNonNull;
+
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.Blame;
 import io.kubepods.diagnosis.Course;
-import io.kubepods.diagnosis.checks.host.CpuHog;
-import io.kubepods.diagnosis.checks.host.MemoryHog;
+import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.Suspect;
+import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
@@ -14,42 +17,27 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeMemory;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.model.kubelet.PodResources;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Joins the harms of the pods that wait for one resource of their node into one harm, which names the cause. */
+/** Finds the {@link Blame} for one resource from the harms of the waiting pods, and gives the harm to those who should act. */
 public final class CrowdedNode {
-    public static final String LOW_REQUESTS = "low_requests";
-
-    /** A culprit's use above its requests is at least this share of all use. */
-    private static final double LEAST_SHARE = 0.1;
-
-    /** A system service has no request, so all of its use is an excess. */
-    private static final double LEAST_SHARE_OF_SERVICE = 0.25;
-
-    /** A suspect with this share of another one's excess is about as much to blame. */
-    private static final double ALIKE = 0.5;
-
-    /** A workload that waits is only a victim if another one uses so many times as much. A limit would starve it. */
-    private static final double MUCH_MORE = 1.5;
-
     /** A log shipper or an exporter uses less, and no client waits for it. */
     private static final double IDLE_CORES = 0.02;
 
     private final NodeModel model;
     private final Resource resource;
     private final Alert alert;
-
-    /** It stays the culprit while another suspect is only slightly worse, because a new culprit is a new alert. */
-    private String lastCulprit = "";
-
-    private record Victim(Harm.Lasting harm, PodState state, Pod pod) {}
+    private final VictimMuting muting = new VictimMuting();
 
     public CrowdedNode(NodeModel model, Resource resource) {
         this.model = model;
@@ -57,89 +45,45 @@ public final class CrowdedNode {
         alert = resource == Resource.CPU ? Alert.NODE_CPU_CONTENTION : Alert.NODE_MEMORY_STALL;
     }
 
-    /** Replaces the victims' harms for the node's alert by one harm, or by none. */
-    public void join(List<Harm> harms) {
-        List<Victim> victims =
-                harms.stream().flatMap(this::victim).filter(this::matters).toList();
-        harms.removeIf(harm -> harm.trigger().alert() == alert);
-        if (victims.isEmpty()) {
-            return;
-        }
-        List<Consumption> uses = resource == Resource.CPU ? model.cpuUsers.all(model.shownContainers()) : memoryUses();
-        double total = uses.stream()
-                .mapToDouble(each -> each.presence() * each.amount())
-                .sum();
-        double ofStarts = Suspect.all(uses.stream().filter(CrowdedNode::isStartOfServer), resource).stream()
-                .mapToDouble(each -> Math.max(0, each.excess()))
-                .sum();
-        Suspect culprit = culprit(uses, victims, total, ofStarts);
-        lastCulprit = culprit == null ? "" : culprit.name();
-        if (culprit == null) {
-            boolean isRollout = ofStarts > LEAST_SHARE * total;
-            if (!isRollout) {
-                harms.add(harm(victims, null));
+    /** @param alerts the open and the pending ones */
+    public Blame blame(List<Harm> harms, List<AlertStatus> alerts) {
+        Map<Pod, Boolean> waiting = new LinkedHashMap<>();
+        for (Harm harm : harms) {
+            PodState state = harm.trigger().alert() == alert ? model.findPod(harm.podUid()) : null;
+            Pod pod = state == null ? null : state.pod();
+            if (state != null && pod != null && matters(state, pod)) {
+                waiting.merge(pod, canRaiseRequest(harm, state), Boolean::logicalOr);
             }
-            return;
         }
-        List<Victim> others = victims.stream()
-                .filter(victim -> !culprit.includes(victim.pod.namespace(), victim.pod.workload()))
-                .toList();
-        if (!others.isEmpty()) {
-            harms.add(harm(others, isAccepted(culprit) ? null : culprit));
-            String problem = others.get(0).harm.labels().problem();
-            harms.removeIf(harm -> !harm.podUid().isEmpty()
-                    && harm.labels().problem().equals(problem)
-                    && culprit.includes(harm.labels().namespace(), harm.labels().workload()));
-        }
+        return Blame.of(
+                resource,
+                resource == Resource.CPU ? model.cpuUsers.all(model.shownContainers()) : memoryUses(),
+                waiting.entrySet().stream()
+                        .map(each -> new Blame.Waiting(each.getKey(), each.getValue()))
+                        .toList(),
+                suspect -> alerts.stream().anyMatch(each -> each.alert() == alert && names(each.labels(), suspect)));
     }
 
-    private Stream<Victim> victim(Harm harm) {
-        PodState state = harm.trigger().alert() == alert ? model.findPod(harm.podUid()) : null;
-        Pod pod = state == null ? null : state.pod();
-        return state != null && pod != null && harm instanceof Harm.Lasting lasting
-                ? Stream.of(new Victim(lasting, state, pod))
-                : Stream.empty();
+    private static boolean names(AlertLabels labels, Suspect suspect) {
+        Owner owner = suspect.owner();
+        return suspect.name().equals(labels.culprit())
+                && (owner == null || owner.workload().equals(labels.workload()));
     }
 
-    private boolean matters(Victim victim) {
-        boolean isIdleDaemon = victim.pod.workload().kind().equals("DaemonSet") && cores(victim) < IDLE_CORES;
-        return resource == Resource.MEMORY
-                || model.thresholds.of(victim.pod).isOwnDelay()
-                || !(victim.pod.runsToCompletion() || isIdleDaemon);
-    }
-
-    private double cores(Victim victim) {
-        return model.shownContainersOf(victim.state).stream()
+    private boolean matters(PodState state, Pod pod) {
+        double cores = model.shownContainersOf(state).stream()
                 .mapToDouble(each -> each.history().coresLastMinute())
                 .filter(Double::isFinite)
                 .sum();
+        boolean isIdleDaemon = pod.workload().kind().equals("DaemonSet") && cores < IDLE_CORES;
+        return resource == Resource.MEMORY || model.thresholds.of(pod).isOwnDelay() || !(pod.isBatch() || isIdleDaemon);
     }
 
-    /** Most programs are busy while they start. For a Job, that time may be its whole work. */
-    private static boolean isStartOfServer(Consumption use) {
-        return use.isStart() && use.pod() != null && !use.pod().workload().runsToCompletion();
-    }
-
-    private @Nullable Suspect culprit(List<Consumption> uses, List<Victim> victims, double total, double ofStarts) {
-        List<Suspect> all = Suspect.all(uses.stream().filter(each -> !isStartOfServer(each)), resource);
-        double most = all.stream().mapToDouble(Suspect::used).max().orElse(0);
-        List<Suspect> large = all.stream()
-                .filter(each -> each.excess() > (each.pod() == null ? LEAST_SHARE_OF_SERVICE : LEAST_SHARE) * total)
-                .filter(each -> MUCH_MORE * each.used() > most
-                        || victims.stream()
-                                .noneMatch(victim -> each.includes(victim.pod.namespace(), victim.pod.workload())))
-                .toList();
-        double worst = Math.max(ofStarts, large.isEmpty() ? 0 : large.get(0).excess());
-        return large.stream()
-                .filter(each -> each.excess() >= ALIKE * worst)
-                .min(Comparator.comparing(each -> !each.name().equals(lastCulprit)))
-                .orElse(null);
-    }
-
-    private boolean isAccepted(Suspect suspect) {
-        Pod pod = suspect.pod();
-        return pod != null
-                && Acceptance.isAccepted(resource == Resource.CPU ? CpuHog.ID : MemoryHog.ID, pod.accepted());
+    /** Until a pod has advice, its request counts as too low. Otherwise each new agent would first report a full node. */
+    private boolean canRaiseRequest(Harm harm, PodState state) {
+        boolean isUnknown = state.recommendations().isEmpty();
+        return resource == Resource.CPU
+                && (isUnknown || (!harm.labels().recommended().isEmpty() && !harm.hasNoRoom()));
     }
 
     /** Without page cache. Services are no cause while the machine has room, because the pods have then reached a limit of their own. */
@@ -160,27 +104,93 @@ public final class CrowdedNode {
         return uses;
     }
 
-    private Harm harm(List<Victim> victims, @Nullable Suspect culprit) {
-        Harm.Lasting first = victims.get(0).harm;
-        String problem = first.labels().problem();
-        boolean requestTooLittle = resource == Resource.CPU
-                && victims.stream()
-                        .anyMatch(each -> 1e3 * cores(each)
-                                > PodResources.of(each.pod.info().spec())
-                                        .requests()
-                                        .cpuMillis());
-        AlertLabels labels = culprit == null
-                ? AlertLabels.ofNode(alert, problem, requestTooLittle ? LOW_REQUESTS : "node_full")
-                : culprit.labels(alert, problem);
-        List<Course> courses = victims.stream().map(each -> each.harm.course()).toList();
+    /** Replaces the waiting pods' harms for the node's alert by one harm, or by none. */
+    public void join(Blame blame, List<Harm> harms, List<AlertStatus> alerts, Instant now) {
+        Map<String, Blame.Waiting> waiting = blame.waiting().stream()
+                .collect(Collectors.toMap(each -> each.pod().uid(), each -> each));
+        List<Harm.Lasting> victims = harms.stream()
+                .filter(harm -> harm.trigger().alert() == alert && waiting.containsKey(harm.podUid()))
+                .map(Harm.Lasting.class::cast)
+                .toList();
+        harms.removeIf(harm -> harm.trigger().alert() == alert);
+        boolean isCrowded = !victims.isEmpty() && !blame.isRollout();
+        if (isCrowded) {
+            harms.add(harm(victims, blame));
+        }
+        if (resource == Resource.CPU) {
+            boolean asksPods = blame.asksWaitingPods();
+            boolean hasOpenAlert = alerts.stream()
+                    .anyMatch(each -> each.alert() == alert
+                            && each.waitsFor() == null
+                            && each.labels().mutedBy() == null);
+            boolean isMuted = muting.isMuted(isCrowded && !asksPods, hasOpenAlert && !asksPods, now);
+            harms.replaceAll(harm -> {
+                Blame.Waiting pod = waiting.get(harm.podUid());
+                return ofWaitingPod(harm, asksPods && pod != null && pod.canRaiseRequest(), isMuted);
+            });
+        }
+    }
+
+    private static Harm ofWaitingPod(Harm harm, boolean isAsked, boolean isMuted) {
+        if (!(harm instanceof Harm.Lasting own)
+                || !own.labels().problem().equals(CpuContention.ID)
+                || own.podUid().isEmpty()) {
+            return harm;
+        }
+        if (isMuted) {
+            return own.mutedByNode();
+        }
+        return isAsked ? own.askedToAct() : own;
+    }
+
+    private Harm harm(List<Harm.Lasting> victims, Blame blame) {
+        Harm.Lasting first = victims.get(0);
+        List<Course> courses = victims.stream().map(Harm.Lasting::course).toList();
         Course course = new Course(
                 Collections.max(
                                 courses,
                                 Comparator.comparing(Course::lasted, Comparator.nullsLast(Comparator.naturalOrder())))
                         .lasted(),
-                (double) victims.stream().map(Victim::state).distinct().count(),
+                (double) blame.waiting().size(),
                 true,
                 Collections.min(courses, Comparator.comparing(Course::quietFor)).quietFor());
-        return new Harm.Lasting(first.trigger(), labels, first.severity(), course);
+        return new Harm.Lasting(first.trigger(), labels(blame, first.labels().problem()), first.severity(), course);
+    }
+
+    private AlertLabels labels(Blame blame, String problem) {
+        String cause = blame.cause().label();
+        return switch (blame.cause()) {
+            case LOW_REQUESTS -> AlertLabels.ofNode(alert, problem, cause).mutedBy(AlertLabels.POD_ALERTS);
+            case NODE_FULL -> AlertLabels.ofNode(alert, problem, cause);
+            case SYSTEM_SERVICE, CONTAINER_RUNTIME ->
+                AlertLabels.ofNode(
+                        alert, problem, cause, requireNonNull(blame.culprit()).name());
+            case WORKLOAD -> ofCulprit(blame, problem);
+        };
+    }
+
+    /** The labels that send the alert to the culprit's owner. */
+    private AlertLabels ofCulprit(Blame blame, String problem) {
+        Suspect culprit = requireNonNull(blame.culprit());
+        Owner owner = requireNonNull(culprit.owner());
+        Consumption largest = culprit.largest();
+        Pod pod = requireNonNull(largest.pod());
+        long limit = owner.name().equals(Owner.ANY_BATCH_POD) ? 0 : resource.limit(Blame.resourcesOf(largest));
+        Optional<Edit> edit = blame.edits().stream().findFirst();
+        return new AlertLabels(
+                alert.label(),
+                owner.namespace(),
+                "",
+                pod.isEphemeral(largest.name()) ? "" : largest.name(),
+                problem,
+                blame.cause().label(),
+                limit > 0 ? resource.text(limit) : "",
+                edit.map(Edit::field).orElse(""),
+                edit.map(Edit::to).orElse(""),
+                false,
+                owner.workload(),
+                pod.info().labels(),
+                owner.path(),
+                null);
     }
 }

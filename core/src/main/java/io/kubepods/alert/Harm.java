@@ -2,6 +2,7 @@ package io.kubepods.alert;
 
 import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Trigger;
+import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import java.time.Instant;
 
 /** Something that may open an alert. */
@@ -18,11 +19,14 @@ public sealed interface Harm {
     /** The pod's limits that matter. A change ends the alert. */
     SpecLimits limits();
 
-    /** True if the label {@code recommended} is missing because the node cannot spare more. */
+    /** True if the node cannot spare what the fix needs: a higher limit, or the new request. */
     boolean hasNoRoom();
 
     default ValueToSet valueToSet() {
-        return new ValueToSet(labels().setting(), labels().recommended(), hasNoRoom());
+        return new ValueToSet(
+                labels().setting(),
+                labels().recommended(),
+                hasNoRoom() && labels().recommended().isEmpty());
     }
 
     /** A problem that lasts, as it is now. */
@@ -40,8 +44,14 @@ public sealed interface Harm {
             this(trigger, labels, "", severity, SpecLimits.NONE, course, false);
         }
 
+        /** Opens the pod's own alert for any wait. The time starts now, because the check's history may be from before a culprit's fix. */
+        Lasting askedToAct() {
+            return new Lasting(CpuContention.WHEN_ASKED, labels, podUid, severity, limits, Course.UNKNOWN, hasNoRoom);
+        }
+
         Lasting mutedByNode() {
-            return new Lasting(trigger, labels.mutedByNode(), podUid, severity, limits, course, hasNoRoom);
+            return new Lasting(
+                    trigger, labels.mutedBy(AlertLabels.NODE_ALERT), podUid, severity, limits, course, hasNoRoom);
         }
     }
 

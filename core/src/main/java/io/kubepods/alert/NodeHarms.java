@@ -62,10 +62,10 @@ public final class NodeHarms {
                 false);
     }
 
-    private static @Nullable String culprit(Termination kill) {
-        Shortage shortage = kill.shortage();
-        return shortage != null && !shortage.suspects().isEmpty() && shortage.hasClearSuspect()
-                ? shortage.suspects().get(0).name()
-                : null;
+    /** Returns the pod, workload or service that has clearly taken the node's memory; null if there is none. */
+    static @Nullable String culprit(Termination end) {
+        Shortage shortage = end.shortage();
+        Shortage.Use culprit = shortage == null ? null : shortage.culprit();
+        return culprit == null ? null : culprit.name();
     }
 }

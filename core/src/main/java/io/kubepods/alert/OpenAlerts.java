@@ -40,7 +40,6 @@ public final class OpenAlerts {
             .thenBy(each -> each.key().alert());
 
     private final PodSource pods;
-    private final VictimMuting victims = new VictimMuting();
 
     /** The oldest first, so that a full list keeps the series that it already has. */
     private final Set<AlertMachine> machines = new LinkedHashSet<>();
@@ -66,7 +65,7 @@ public final class OpenAlerts {
         Instant from = Recurrence.min(requireNonNullElse(since, now.minus(EndProblems.JUST_NOW)), now);
         since = from;
         updateTerminations(only(Harm.Ended.class, harms), recorded, from, now);
-        updateLasting(victims.mute(only(Harm.Lasting.class, harms), machines, now), now);
+        updateLasting(only(Harm.Lasting.class, harms), now);
         openDue();
         List<OpenAlert> next = bounded();
         if (!next.equals(series)) {

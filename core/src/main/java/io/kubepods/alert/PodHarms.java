@@ -23,6 +23,7 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Known;
 import io.kubepods.measure.Thresholds;
 import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resize;
@@ -99,7 +100,7 @@ public record PodHarms(
 
     private Harm lasting(Trigger trigger, Problem problem, Problem valued) {
         SpecLimits limits = SpecLimits.of(problem, spec());
-        AlertLabels labels = labels(trigger, problem, valued, "", raisedLimit(problem, limits), false);
+        AlertLabels labels = labels(trigger, problem, valued, "", raisedLimit(problem, limits), false, null);
         return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.course(), hasNoRoom(valued));
     }
 
@@ -112,7 +113,7 @@ public record PodHarms(
     }
 
     private static boolean hasNoRoom(Problem valued) {
-        return valued.steps().stream().anyMatch(Step.NoRoom.class::isInstance);
+        return valued.steps().stream().anyMatch(each -> each instanceof Step.NoRoom || each instanceof Step.DoesNotFit);
     }
 
     private Harm ended(Trigger trigger, EndProblems.Judged judged, Problem valued) {
@@ -124,7 +125,14 @@ public record PodHarms(
         SpecLimits limits =
                 cause(end).equals(OomCause.INNER_LIMIT.label()) ? SpecLimits.NONE : SpecLimits.of(problem, spec());
         String limit = trigger.alert() == Alert.RESTARTS_WHILE_THROTTLED ? raisedLimit(problem, limits) : limit(end);
-        AlertLabels labels = labels(trigger, problem, valued, cause(end), limit, isLeak);
+        AlertLabels labels = labels(
+                trigger,
+                problem,
+                valued,
+                cause(end),
+                limit,
+                isLeak,
+                trigger.alert() == Alert.EVICTED ? NodeHarms.culprit(end) : null);
         int severity = (int) Math.ceil(judged.severity());
         return new Harm.Ended(
                 trigger, labels, uid, severity, limits, requireNonNull(end.id()), end.time(), hasNoRoom(valued));
@@ -151,7 +159,13 @@ public record PodHarms(
     }
 
     private AlertLabels labels(
-            Trigger trigger, Problem problem, Problem valued, String cause, String limit, boolean isLeak) {
+            Trigger trigger,
+            Problem problem,
+            Problem valued,
+            String cause,
+            String limit,
+            boolean isLeak,
+            @Nullable String culprit) {
         Optional<String> raised =
                 problem.raise().filter(raise -> problem.raisesFirst()).map(Raise::setting);
         Optional<Edit> edit = valued.edits().stream().findFirst().filter(each -> each.container() == null);
@@ -166,15 +180,22 @@ public record PodHarms(
                 edit.map(Edit::field).or(() -> raised).orElse(""),
                 edit.map(Edit::to).orElse(""),
                 isLeak,
-                pod == null ? new Workload("Pod", name) : pod.workload(),
+                pod == null ? new Workload("Pod", name) : Owner.of(pod).workload(),
                 pod == null ? Map.of() : pod.info().labels(),
-                null,
-                isExpectedOfBatch(trigger.alert()) ? AlertLabels.BATCH : null);
+                culprit,
+                mutedBy(trigger.alert()));
+    }
+
+    private @Nullable String mutedBy(Alert alert) {
+        if (alert == Alert.NODE_OOM_VICTIM) {
+            return AlertLabels.NODE_ALERT;
+        }
+        return isExpectedOfBatch(alert) ? AlertLabels.BATCH : null;
     }
 
     /** Batch work is meant to use all the CPU that it gets, and its retries need not wake anybody. */
     private boolean isExpectedOfBatch(Alert alert) {
-        if (pod == null || !pod.runsToCompletion()) {
+        if (pod == null || !pod.isBatch()) {
             return false;
         }
         return switch (alert) {

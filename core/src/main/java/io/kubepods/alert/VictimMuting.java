@@ -1,36 +1,22 @@
 package io.kubepods.alert;
 
-import io.kubepods.diagnosis.Alert;
-import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
 
-/** Marks the alerts of pods that wait for CPUs, while their node's alert reports the cause. */
+/** Decides whether the pods that wait for CPUs stay quiet, because their node's alert reports the cause. */
 final class VictimMuting {
     /** The node's alert needs less time to open for its first culprit, or for the next one. If it does not open, the victims alert after all. */
     private static final Duration PATIENCE = Duration.ofMinutes(15);
 
     private Instant until = Instant.MIN;
-    private boolean wasCrowded;
+    private Instant lastCrowded = Instant.MIN;
 
-    List<Harm.Lasting> mute(List<Harm.Lasting> harms, Collection<AlertMachine> alerts, Instant now) {
-        List<AlertMachine> ofNode = alerts.stream()
-                .filter(each -> each.key().alert() == Alert.NODE_CPU_CONTENTION)
-                .toList();
-        boolean isCrowded = !ofNode.isEmpty();
-        if ((isCrowded && !wasCrowded) || ofNode.stream().anyMatch(AlertMachine::isOpen)) {
+    /** @param isCrowded true if the node has a harm that its own alert should report */
+    boolean isMuted(boolean isCrowded, boolean hasOpenAlert, Instant now) {
+        if (hasOpenAlert || (isCrowded && lastCrowded.isBefore(now.minus(PATIENCE)))) {
             until = now.plus(PATIENCE);
         }
-        wasCrowded = isCrowded;
-        return harms.stream()
-                .map(harm -> now.isBefore(until) && waitsForNeighbours(harm) ? harm.mutedByNode() : harm)
-                .toList();
-    }
-
-    private static boolean waitsForNeighbours(Harm harm) {
-        return harm.trigger().alert() == Alert.CPU_CONTENTION
-                && harm.labels().problem().equals(CpuContention.ID);
+        lastCrowded = isCrowded ? now : lastCrowded;
+        return now.isBefore(until);
     }
 }

@@ -1,5 +1,7 @@
 package io.kubepods.diagnosis;
 
+import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.model.kubelet.Pod;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +17,17 @@ public record Edit(
     /** Stands for the size of a memory volume at this path. */
     public static final String SHARED_MEMORY = "/dev/shm";
 
+    /** Adds {@code throttled} to the problems that the pod accepts. */
+    public static final Edit ACCEPT_THROTTLING =
+            new Edit(null, "metadata.annotations." + Pod.ACCEPT, null, "throttled");
+
     public static Edit of(String field, @Nullable Object from, Object to) {
         return new Edit(null, field, from == null ? null : from.toString(), to.toString());
+    }
+
+    static Edit setting(@Nullable String container, String field, ResourceSetting value) {
+        return new Edit(
+                container, field, value.now() < 0 ? null : value.text(value.now()), value.text(value.recommended()));
     }
 
     public boolean isOfPod() {

@@ -78,18 +78,8 @@ public record Facts(
     /** @param isConfirmed false while the kubelet may still be writing the files */
     public record Difference(String file, String actual, String expected, boolean isConfirmed) {}
 
-    /**
-     * Another pod of the node.
-     *
-     * @param cores of its containers in the last minute
-     */
-    public record Neighbour(
-            String pod,
-            double cores,
-            double requestCores,
-            @Nullable Long workingSetBytes,
-            long requestBytes,
-            List<Measurements> running) {}
+    /** Another pod of the node. */
+    public record Neighbour(String pod, List<Measurements> running) {}
 
     /**
      * The node's memory, and what the agent knows of its pods.
@@ -103,14 +93,12 @@ public record Facts(
             @Nullable Long totalBytes,
             @Nullable Long availableBytes,
             @Nullable Long podsLimitBytes,
-            List<Service> services,
+            @Nullable Blame cpuBlame,
+            @Nullable Blame memoryBlame,
             List<Termination> shortages,
             Duration statusAge) {
-        public static final Node UNKNOWN = new Node(null, null, null, List.of(), List.of(), Duration.ZERO);
+        public static final Node UNKNOWN = new Node(null, null, null, null, null, List.of(), Duration.ZERO);
     }
-
-    /** A cgroup outside the pods. */
-    public record Service(String cgroup, long workingSetBytes) {}
 
     /** For a pod that only the API describes. */
     public static Facts ofSpec(Instant time, @Nullable String container, Pod pod) {

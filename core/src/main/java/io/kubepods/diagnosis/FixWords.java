@@ -1,6 +1,7 @@
 package io.kubepods.diagnosis;
 
 import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.QuantityText;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,8 @@ public final class FixWords {
             return full.resource() == Resource.CPU
                     ? ADD_REPLICAS
                     : "The node is too small for a higher memory limit. Use larger nodes, or let the program use less.";
+        } else if (step instanceof Step.DoesNotFit request) {
+            return doesNotFit(request.resource(), request.left());
         } else if (step instanceof Step.Undo undo) {
             return undo.isHealthy()
                     ? "Go back to revision " + undo.revision() + " with the command below. Before the next rollout:"
@@ -49,7 +52,20 @@ public final class FixWords {
         return ((Step.SetStrategy) step).text();
     }
 
-    static String mayNotFit(Resource resource, long left) {
+    /** @param limit the value and its container */
+    public static String limitForCulprit(String limit) {
+        return "If its work can wait, set limits.cpu to " + limit + ", and add the annotation " + Pod.ACCEPT
+                + ": throttled. Keep its request, or set a small one if it has none. If it serves clients, add the annotation "
+                + Pod.ACCEPT + ": cpu_hog instead, and the waiting workloads get the alert.";
+    }
+
+    /** @param request the value and its container */
+    public static String requestForCulprit(String request) {
+        return "Look for a leak. If it needs that much, raise requests.memory to " + request
+                + ", so that it gets a node with enough room.";
+    }
+
+    private static String doesNotFit(Resource resource, long left) {
         String amount = resource == Resource.CPU
                 ? QuantityText.milliCpu(left) + " of CPU"
                 : QuantityText.measured(left) + " of memory";

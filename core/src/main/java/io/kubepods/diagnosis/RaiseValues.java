@@ -1,7 +1,6 @@
 package io.kubepods.diagnosis;
 
 import io.kubepods.diagnosis.checks.ends.OomKilled;
-import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.sizing.Advisor;
@@ -58,18 +57,12 @@ public final class RaiseValues {
 
     private static Problem withValues(Problem problem, Raise raise, Fix fix, Raise.Source source) {
         List<Edit> edits = Stream.concat(
-                        fix.settings().stream().map(each -> edit(each.name(), each)),
-                        fix.podSettings().stream().map(each -> edit(each.nameInPod(), each)))
+                        fix.settings().stream().map(each -> Edit.setting(null, each.name(), each)),
+                        fix.podSettings().stream().map(each -> Edit.setting(null, each.nameInPod(), each)))
                 .toList();
         Raise valued = raise.with(edits, source);
         return fix.leftToRequest() == null
                 ? problem.with(valued)
-                : problem.replaceRaise(
-                        valued, new Step.Advice(FixWords.mayNotFit(raise.resource(), fix.leftToRequest())));
-    }
-
-    private static Edit edit(String field, ResourceSetting setting) {
-        return Edit.of(
-                field, setting.now() < 0 ? null : setting.text(setting.now()), setting.text(setting.recommended()));
+                : problem.replaceRaise(valued, new Step.DoesNotFit(raise.resource(), fix.leftToRequest()));
     }
 }

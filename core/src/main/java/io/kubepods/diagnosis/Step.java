@@ -4,7 +4,7 @@ import io.kubepods.measure.needs.Resource;
 import java.util.List;
 
 /** One step of a fix. {@link FixWords} writes the sentences, and the plugin writes the commands. No code looks into a step's text. */
-public sealed interface Step permits Step.Advice, Step.Change, Step.NoRoom, Step.Action, Raise {
+public sealed interface Step permits Step.Advice, Step.Change, Step.NoRoom, Step.DoesNotFit, Step.Action, Raise {
     /** Something that only a person can do. */
     record Advice(String text) implements Step {}
 
@@ -13,6 +13,9 @@ public sealed interface Step permits Step.Advice, Step.Change, Step.NoRoom, Step
 
     /** Takes the place of a {@link Raise} if the node cannot spare more. */
     record NoRoom(Resource resource) implements Step {}
+
+    /** Follows a {@link Raise} whose request is more than the node has left to request. */
+    record DoesNotFit(Resource resource, long left) implements Step {}
 
     /** A step that leaves the pod's template as it is, or replaces all of it. A fix with one gets no command for its edits. */
     sealed interface Action extends Step {}

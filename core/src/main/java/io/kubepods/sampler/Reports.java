@@ -1,6 +1,7 @@
 package io.kubepods.sampler;
 
 import io.kubepods.alert.OpenAlert;
+import io.kubepods.diagnosis.Blames;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.ends.oom.OomTotals;
@@ -9,8 +10,8 @@ import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.readers.Extra;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.model.kubelet.Workload;
 import io.kubepods.report.AdviceReport;
+import io.kubepods.report.AlertReport;
 import io.kubepods.report.IncidentReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.OngoingProblem;
@@ -24,6 +25,7 @@ import io.kubepods.report.reporter.NodeReporter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Makes reports and fixes from a sampler's model. */
@@ -37,10 +39,10 @@ public final class Reports {
     }
 
     public NodeReport node() {
-        return sampler.sample(
-                Extra.OF_DIAGNOSIS,
-                model -> NodeReporter.report(
-                        diagnosis(), oomTotals(), currentAlerts().open()));
+        return sampler.sample(Extra.OF_DIAGNOSIS, model -> {
+            List<AlertReport> alerts = currentAlerts().open();
+            return NodeReporter.report(diagnosis(), oomTotals(), alerts);
+        });
     }
 
     public AdviceReport advice() {
@@ -65,12 +67,18 @@ public final class Reports {
 
     /** Call within {@link NodeSampler#sample}. */
     public NodeDiagnosis diagnosis() {
-        return new NodeDiagnosis(parts.model, parts.advisor, ends(), this::pod, now());
+        return new NodeDiagnosis(parts.model, parts.advisor, parts.alertUpdates.blames(), ends(), this::pod, now());
     }
 
     /** Returns the problems to export. Call within {@link NodeSampler#sample}. */
     public List<OngoingProblem> problems() {
-        return parts.problems.update(diagnosis(), parts.clock.getAsLong());
+        List<OngoingProblem> problems = parts.problems.update(diagnosis(), parts.clock.getAsLong());
+        // The blame follows from the waiting pods' problems, and the culprit's problem from the blame.
+        Blames before = parts.alertUpdates.blames();
+        parts.alertUpdates.updateBlames(problems);
+        return parts.problems.invalidate(pod -> before.differFor(pod, parts.alertUpdates.blames()))
+                ? parts.problems.update(diagnosis(), parts.clock.getAsLong())
+                : problems;
     }
 
     /** Returns the alerts to export. Call after {@link #problems}, within the same sample. */
@@ -89,21 +97,21 @@ public final class Reports {
     }
 
     /**
-     * Completes a pod's report. Call within {@link NodeSampler#sample}.
+     * Makes a pod's report with its alerts. Call within {@link NodeSampler#sample}.
      *
      * @param only the name of a container; null for all
      */
-    public PodReport withAlerts(PodReport.Builder report, @Nullable String only) {
+    public PodReport withAlerts(Function<NodeDiagnosis, PodReport.Builder> reporter, @Nullable String only) {
+        AlertReporter alerts = currentAlerts();
+        PodReport.Builder report = reporter.apply(diagnosis());
         PodReport plain = report.build();
-        Pod pod = pod(plain.uid());
-        return report.alerts(currentAlerts().of(plain, pod == null ? Workload.NONE : pod.workload(), only))
-                .build();
+        return report.alerts(alerts.of(plain, pod(plain.uid()), only)).build();
     }
 
     private AlertReporter currentAlerts() {
         problems();
         parts.alertUpdates.update(now());
-        return new AlertReporter(parts.alerts.statuses(), now());
+        return new AlertReporter(parts.alerts.statuses(), parts.alertUpdates.blames(), now());
     }
 
     /** Returns the addresses on which a pod listens. Call within {@link NodeSampler#sample}. */

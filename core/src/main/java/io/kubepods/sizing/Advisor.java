@@ -103,7 +103,7 @@ public final class Advisor {
     }
 
     static boolean isJob(@Nullable Pod pod) {
-        return pod != null && pod.info().workload().runsToCompletion();
+        return pod != null && pod.isBatch();
     }
 
     /** Call before the model forgets the cgroup. */

@@ -3,35 +3,41 @@ package io.kubepods.sizing;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.ResourceSetting;
+import io.kubepods.measure.needs.ResourceSetting.Change;
 import io.kubepods.model.kubelet.Resources;
-import java.util.Optional;
+import java.util.List;
 
-/** The setting that keeps a container from taking so much of its node. */
+/** The settings that keep a container from taking so much of its node. */
 public final class CulpritValues {
+    /** Without a request, Kubernetes would make it as high as the limit. */
+    private static final long SMALL_CPU_REQUEST = 10;
+
     private CulpritValues() {}
 
     /**
      * Returns a CPU limit of half the use, or a memory request that covers the use. A higher CPU request would give the container even more of
      * this node, and a lower memory limit would kill it.
      *
-     * @return empty if the container already has that value
+     * @return the main setting first; empty if the container already has that value
      */
-    public static Optional<ResourceSetting> of(Resource resource, Resources now, long used) {
+    public static List<ResourceSetting> of(Resource resource, Resources now, long used) {
+        long request = resource.request(now);
         long limit = resource.limit(now) > 0 ? resource.limit(now) : Long.MAX_VALUE;
-        boolean isCpu = resource == Resource.CPU;
-        long value = isCpu
-                ? Math.max(resource.request(now), resource.roundDown(Math.min(limit, used) / 2))
-                : Math.min(limit, resource.roundUp(used));
-        if (value <= 0 || (isCpu ? value == limit : value <= resource.request(now))) {
-            return Optional.empty();
+        if (resource == Resource.MEMORY) {
+            long covering = Math.min(limit, resource.roundUp(used));
+            return covering > request ? List.of(setting(resource, false, request, covering)) : List.of();
         }
-        return Optional.of(new ResourceSetting(
-                resource,
-                isCpu,
-                isCpu ? resource.limit(now) : resource.request(now),
-                value,
-                value,
-                isCpu ? ResourceSetting.Change.LOWER : ResourceSetting.Change.RAISE,
-                new Basis(Basis.Kind.RAISED_WITH_PROBLEM)));
+        long half = Math.max(request, resource.roundDown(Math.min(limit, used) / 2));
+        if (half < SMALL_CPU_REQUEST || half == limit) {
+            return List.of();
+        }
+        ResourceSetting lower = setting(resource, true, resource.limit(now), half);
+        return request < 0 ? List.of(lower, setting(resource, false, request, SMALL_CPU_REQUEST)) : List.of(lower);
+    }
+
+    private static ResourceSetting setting(Resource resource, boolean isLimit, long now, long value) {
+        Change change = isLimit ? Change.LOWER : Change.RAISE;
+        return new ResourceSetting(
+                resource, isLimit, now, value, value, change, new Basis(Basis.Kind.RAISED_WITH_PROBLEM));
     }
 }

@@ -176,6 +176,6 @@ final class PodAdvisor {
 
     static boolean isSameWork(Pod one, Pod other) {
         return one.uid().equals(other.uid())
-                || (one.workload().runsToCompletion() && WorkloadId.of(one).equals(WorkloadId.of(other)));
+                || (one.isBatch() && WorkloadId.of(one).equals(WorkloadId.of(other)));
     }
 }

@@ -57,7 +57,7 @@ final class SpareCpu {
                     && each.name().equals(container)
                     && WorkloadId.of(other).equals(WorkloadId.of(pod))) {
                 replicas++;
-            } else if (cores > 0 && (other == null || !other.runsToCompletion())) {
+            } else if (cores > 0 && (other == null || !other.isBatch())) {
                 left -= Resource.CORE * cores;
             }
         }

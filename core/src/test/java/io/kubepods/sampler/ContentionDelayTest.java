@@ -201,7 +201,7 @@ class ContentionDelayTest extends NodeScenario {
         Problem problem = afterBursts(20).get(0);
         assertEquals(Level.WARNING, Level.of(problem.severity()));
         FactsText.assertVerdict(
-                "other work on the node delays it by up to about 400 ms…shop/job used … and requests 1…Raise requests.cpu from 100m to 2…estimate…",
+                "other work on the node delays it by up to about 400 ms…shop/job used …, with requests of 1. …Raise requests.cpu from 100m to 2…estimate…",
                 ProblemLine.of(problem).replaceFirst("^Container api: ", ""));
         calm(400);
         assertEquals(List.of(), afterBursts(0));
@@ -244,16 +244,14 @@ class ContentionDelayTest extends NodeScenario {
             second(400, 400);
         }
         String verdict = ProblemLine.of(afterBursts(0).get(0));
-        assertFalse(verdict.contains("Above"), verdict);
+        assertFalse(verdict.contains("Furthest above"), verdict);
     }
 
     @Test
     void aPodWithinItsRequestIsNotBlamed() throws IOException {
         create("8");
         String verdict = ProblemLine.of(afterBursts(8).get(0));
-        assertTrue(
-                verdict.contains("shop/job was busy at those moments, but it stayed within its request of 8."),
-                verdict);
-        assertFalse(verdict.contains("Above"), verdict);
+        assertTrue(verdict.contains("The largest is within them: shop/job used"), verdict);
+        assertFalse(verdict.contains("Furthest above"), verdict);
     }
 }

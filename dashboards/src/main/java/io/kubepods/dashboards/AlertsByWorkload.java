@@ -75,15 +75,17 @@ final class AlertsByWorkload {
 
     /**
      * The label advice has the highest value to set of all replicas and limits, and then the labels of that replica: "512 limits.memory true 512Mi".
-     * The last one is for options such as -Xmx, and for older agents. For an alert without a workload, advice has the node.
+     * For a culprit's CPU limit, it has the lowest. The last label is for options such as -Xmx, and for older agents. For an alert without a workload, advice has the node.
      */
     private static String rows(String alerts, String range) {
         String ofWorkloads = alerts + ", workload!=\"\"";
-        String highest = "topk by (@workload, container, alert, cause) (1, %s or %s or 0 * %s)"
-                .formatted(
-                        Queries.toSet(Resource.CPU, WANTED + ofWorkloads, range),
-                        Queries.toSet(Resource.MEMORY, WANTED + ofWorkloads, range),
-                        open(ofWorkloads, range));
+        String highest =
+                "topk by (@workload, container, alert, cause) (1, bottomk by (@workload, container) (1, %s) or %s or %s or 0 * %s)"
+                        .formatted(
+                                Queries.toSet(Resource.CPU, WANTED + ofWorkloads + ", culprit!=\"\"", range),
+                                Queries.toSet(Resource.CPU, WANTED + ofWorkloads + ", culprit=\"\"", range),
+                                Queries.toSet(Resource.MEMORY, WANTED + ofWorkloads, range),
+                                open(ofWorkloads, range));
         String workloads =
                 "label_join(count_values by (%s, setting, leak, recommended) (\"amount\", %s), \"advice\", \" \", \"amount\", \"setting\", \"leak\", \"recommended\")"
                         .formatted(ROW, highest);

@@ -90,11 +90,10 @@ public final class PodSearch {
             if (ends.isEmpty()) {
                 throw notFound("container " + only + " of " + pods.get(0), asked, pods, "");
             }
-            return reports.withAlerts(PodReporter.ended(reports.diagnosis(), ends, only, terminations), only);
+            return reports.withAlerts(node -> PodReporter.ended(node, ends, only, terminations), only);
         }
         PodReport report = reports.withAlerts(
-                PodReporter.report(reports.diagnosis(), pod, only, terminations).listening(reports.listeners(pod)),
-                only);
+                node -> PodReporter.report(node, pod, only, terminations).listening(reports.listeners(pod)), only);
         if (only != null
                 && report.containers().isEmpty()
                 && report.restarts().isEmpty()

@@ -120,7 +120,7 @@ final class Autoscalers {
 
     private boolean mayBePaused(WorkloadNeeds needs) {
         boolean hasReplicas =
-                !needs.workload.runsToCompletion() && !needs.workload.kind().equals("DaemonSet");
+                !needs.workload.kind().endsWith("Job") && !needs.workload.kind().equals("DaemonSet");
         return unread.contains(Kind.KEDA)
                 && hasReplicas
                 && of(Kind.HORIZONTAL, needs).findAny().isEmpty();

@@ -4,7 +4,9 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.agent.kubernetes.pods.PodReader;
 import io.kubepods.diagnosis.Edit;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.objects.Controller;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -51,7 +55,9 @@ final class EditCommand {
         Map<SpecField, String> values = new LinkedHashMap<>();
         for (Edit edit : edits) {
             SpecField field = SpecField.of(edit).orElse(null);
-            if (field == null || !VALUE.matcher(edit.to()).matches()) {
+            if (field == null
+                    || !(field.kind() == SpecField.Kind.ACCEPT_THROTTLING
+                            || VALUE.matcher(edit.to()).matches())) {
                 return Optional.empty();
             }
             values.put(field, edit.to());
@@ -107,9 +113,20 @@ final class EditCommand {
         return switch (field.kind()) {
             case VOLUME_SIZE -> resize(field.path().get(0), value);
             case SHARED_MEMORY -> addSharedMemory(value);
+            case ACCEPT_THROTTLING -> accept(value);
             case OF_POD -> set(patch.spec(), field, value);
             case RESOURCE, PROBE -> set(patch.entry(container.list(), container.name()), field, value);
         };
+    }
+
+    /** Keeps what the template already accepts. */
+    private boolean accept(String problem) {
+        String metadata = workload.templatePath().replaceFirst("/spec$", "/metadata");
+        String all = Stream.concat(PodReader.accepted(workload.json().at(metadata)).stream(), Stream.of(problem))
+                .distinct()
+                .collect(Collectors.joining(","));
+        patch.json().withObject(metadata + "/annotations").put(Pod.ACCEPT, all);
+        return true;
     }
 
     private boolean set(ObjectNode parent, SpecField field, String value) {

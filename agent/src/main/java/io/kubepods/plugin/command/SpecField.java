@@ -22,7 +22,8 @@ record SpecField(Kind kind, List<String> path) {
         PROBE,
         OF_POD,
         VOLUME_SIZE,
-        SHARED_MEMORY
+        SHARED_MEMORY,
+        ACCEPT_THROTTLING
     }
 
     static Optional<SpecField> of(Edit edit) {
@@ -30,6 +31,8 @@ record SpecField(Kind kind, List<String> path) {
         List<String> rest = path.subList(1, path.size());
         if (edit.field().equals(Edit.SHARED_MEMORY)) {
             return Optional.of(new SpecField(Kind.SHARED_MEMORY, List.of()));
+        } else if (edit.equals(Edit.ACCEPT_THROTTLING)) {
+            return Optional.of(new SpecField(Kind.ACCEPT_THROTTLING, List.of()));
         } else if (edit.isOfPod()) {
             return ofPod(rest);
         } else if (isResource(path)) {

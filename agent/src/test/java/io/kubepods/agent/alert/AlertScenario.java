@@ -2,6 +2,7 @@ package io.kubepods.agent.alert;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.InMemory;
 import io.kubepods.agent.support.AlertNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ abstract class AlertScenario {
     AlertNode node;
 
     @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
+    void start(@TempDir(factory = InMemory.class) Path directory) throws IOException {
         node = new AlertNode(directory, "verdicts", 30);
     }
 

@@ -10,54 +10,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Random;
-import java.util.function.IntSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The alerts of a node with 16 CPUs whose pods wait for each other. A burst fills the node for one second in every twenty. */
-class CrowdedNodeTest extends AlertScenario {
+/** The alerts of a node whose pods wait for each other. */
+class CrowdedNodeTest extends CrowdedScenario {
     private static final String SERVICE = "system.slice/backup.service";
 
     private long serviceMicros;
-
-    private TestPod server(String name, int requestMillis) {
-        return node.runUnlimited("StatefulSet", "shop", name, requestMillis);
-    }
-
-    private TestPod noisy(String name) {
-        return node.runUnlimited("StatefulSet", "media", name, 1_000);
-    }
-
-    /** Returns the value in a burst, and otherwise 0. */
-    private int inBurst(int value) {
-        return node.second() % 20 == 0 ? value : 0;
-    }
-
-    private void pass(int minutes, Runnable second) throws IOException {
-        pass(minutes, () -> 60 + inBurst(900), second);
-    }
-
-    private void pass(int minutes, IntSupplier nodeWaits, Runnable second) throws IOException {
-        node.repeat(60 * minutes, 1, () -> {
-            node.addPressure("", "cpu.pressure", nodeWaits.getAsInt());
-            second.run();
-        });
-    }
-
-    private void assertAlerts(String... expected) {
-        assertEquals(
-                List.of(expected),
-                node.spans().stream()
-                        .map(span -> Stream.of("alert", "pod", "cause", "culprit", "setting")
-                                .flatMap(name -> Stream.ofNullable(span.labels().get(name)))
-                                .collect(Collectors.joining(" ")))
-                        .toList());
-    }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -86,11 +49,15 @@ class CrowdedNodeTest extends AlertScenario {
     }
 
     @ParameterizedTest
-    @CsvSource({"2500, 13000, 12000, low_requests", "5500, 10000, 1000, workload media/encoder limits.cpu"})
+    @CsvSource({
+        "2500, 13000, 12000, cpu_contention web-0 requests.cpu",
+        "5500, 10000, 1000, node_cpu_contention workload media/encoder limits.cpu"
+    })
     void aWaitingServerAboveItsRequestIsNoCulprit(int used, int burst, int requestOfBurst, String alert)
             throws IOException {
         TestPod web = server("web-0", 500);
         TestPod api = server("api-0", 500);
+        node.setSize("32", "64Gi");
         TestPod encoder = node.runUnlimited("StatefulSet", "media", "encoder-0", requestOfBurst);
         pass(15, () -> {
             web.main.run(used, inBurst(600));
@@ -98,7 +65,7 @@ class CrowdedNodeTest extends AlertScenario {
             encoder.main.run(inBurst(burst), 0);
         });
 
-        assertAlerts("node_cpu_contention " + alert);
+        assertAlerts(alert);
         assertEquals(2, node.spans().get(0).lastValue());
     }
 
@@ -152,11 +119,11 @@ class CrowdedNodeTest extends AlertScenario {
 
     @ParameterizedTest
     @CsvSource({
-        "0, low_requests, requests.cpu from 0 to",
-        "100, low_requests, requests.cpu from 100m to",
-        "500, node_full, requests.cpu"
+        "0, cpu_contention web-0 requests.cpu, requests.cpu from 0 to",
+        "100, cpu_contention web-0 requests.cpu, requests.cpu from 100m to",
+        "500, node_cpu_contention node_full, The node is full."
     })
-    void withoutACulpritTheRequestsDecide(int request, String cause, String fix) throws IOException {
+    void withoutACulpritTheRequestsDecide(int request, String alert, String words) throws IOException {
         TestPod web = server("web-0", request);
         TestPod database = server("db-0", 15_000);
         pass(15, () -> {
@@ -164,8 +131,8 @@ class CrowdedNodeTest extends AlertScenario {
             database.main.run(inBurst(15_000), 0);
         });
 
-        assertAlerts("node_cpu_contention " + cause);
-        assertExplains("web-0", fix);
+        assertAlerts(alert);
+        assertExplains("web-0", words);
     }
 
     @ParameterizedTest

@@ -76,12 +76,12 @@ record Need(Kind kind, int limit, int amount, int threads, int gapSeconds) {
                     main.oomKill();
                 }
             }
-            case STEADY_CPU -> main.addWork(amount, threads);
+            case STEADY_CPU -> main.addSteadyWork(amount, threads);
             case PROBE -> {
                 if (main.hasBacklog() && age % 90 == 89) {
                     main.restart(137, "Error");
                 }
-                main.addWork(amount, threads);
+                main.addSteadyWork(amount, threads);
             }
             case CPU_IN_BURSTS -> main.addWork(age % gapSeconds == 0 ? 400L * threads : 0, threads);
             case ENDLESS -> main.addWork(1_000L * threads, threads);

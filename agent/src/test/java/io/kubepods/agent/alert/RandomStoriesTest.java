@@ -32,4 +32,12 @@ class RandomStoriesTest {
             user.play();
         }
     }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void obedientNeighboursComeToRest(long seed, @TempDir(factory = InMemory.class) Path directory) throws IOException {
+        try (AlertNode node = new AlertNode(directory, "verdicts", Story.STEP_SECONDS)) {
+            new NeighbourStory(node, seed).play();
+        }
+    }
 }

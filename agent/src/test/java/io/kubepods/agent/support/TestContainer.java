@@ -13,6 +13,7 @@ import java.time.Instant;
 public final class TestContainer {
     public final String name;
     boolean hasProbe;
+    boolean hasPort;
     int requestMillis = -1;
 
     private final AlertNode host;
@@ -30,6 +31,7 @@ public final class TestContainer {
     private long periods;
     private long unthrottledPeriods;
     private long backlogMicros;
+    private long microsPerPeriod;
     private int threads = 1;
     private long usedMicros;
     private long throttledMicros;
@@ -44,6 +46,10 @@ public final class TestContainer {
 
     public int cpuMillis() {
         return cpuMillis;
+    }
+
+    public int requestMillis() {
+        return requestMillis;
     }
 
     public int mebibytes() {
@@ -145,12 +151,19 @@ public final class TestContainer {
         backlogMicros = Math.min(backlogMicros, 10_000L * Math.max(1, cpuMillis)) + 1_000 * millis;
     }
 
+    /** Like {@link #addWork}, but the work arrives evenly in the next second. */
+    public void addSteadyWork(long millis, int busyThreads) {
+        addWork(0, busyThreads);
+        microsPerPeriod = 100 * millis;
+    }
+
     public boolean hasBacklog() {
         return backlogMicros > 0;
     }
 
     private void workOffBacklog() {
-        for (int period = 0; period < 10 && backlogMicros > 0; period++) {
+        for (int period = 0; period < 10 && backlogMicros + microsPerPeriod > 0; period++) {
+            backlogMicros += microsPerPeriod;
             long wanted = Math.min(backlogMicros, 100_000L * threads);
             long used = cpuMillis == 0 ? wanted : Math.min(wanted, 100L * cpuMillis);
             usedMicros += used;
@@ -166,8 +179,9 @@ public final class TestContainer {
     }
 
     void work() {
-        if (hasBacklog()) {
+        if (hasBacklog() || microsPerPeriod > 0) {
             workOffBacklog();
+            microsPerPeriod = 0;
         }
         int busy = Math.min(10, busyPeriods);
         if (busy > 0) {
@@ -224,7 +238,12 @@ public final class TestContainer {
     }
 
     String spec() {
-        return "{name: %s, %s %s}".formatted(name, hasProbe ? "livenessProbe: {}," : "", resources());
+        return "{name: %s, %s %s %s}"
+                .formatted(
+                        name,
+                        hasProbe ? "livenessProbe: {}," : "",
+                        hasPort ? "ports: [{containerPort: 80}]," : "",
+                        resources());
     }
 
     String status() {

@@ -84,6 +84,7 @@ public final class TestPod {
                     .setLimits(sidecar().cpuMillis(), sidecar().mebibytes());
         }
         next.main.requestMillis = main.requestMillis;
+        next.main.hasPort = main.hasPort;
         next.main.setLimits(cpuMillis, mebibytes);
         return next.start(next.createdAt);
     }
@@ -111,6 +112,11 @@ public final class TestPod {
 
     public void restart(int code, String reason) {
         main.restart(code, reason);
+    }
+
+    public TestPod withPort() {
+        main.hasPort = true;
+        return show();
     }
 
     public void addLivenessProbe() {

@@ -173,7 +173,7 @@ class AdviceApiTest extends PodsFileScenario {
         node.remove(containerPath(UID, LOG));
         sampler.tick();
         assertHas("requests.memory 64Mi → " + expected + "Mi: at least, because it was OOM-killed", advice());
-        assertHas("memory: " + expected + "Mi  # now " + limit + ";", explain("shop/order-0"));
+        assertHas("memory: %-6s # now %s;".formatted(expected + "Mi", limit), explain("shop/order-0"));
         assertEquals((double) (expected * MIB), gauge("log", "memory_recommended_limit_bytes"));
     }
 
@@ -303,6 +303,7 @@ class AdviceApiTest extends PodsFileScenario {
     void aShortJobGetsAdviceFromItsRunForAnHour() throws IOException {
         changePods("\"name\": \"order-0\"", """
             "name": "order-0", "ownerReferences": [{"kind": "Job", "name": "order-29000000", "controller": true}]""");
+        changePods("\"containers\": [", "\"restartPolicy\": \"Never\", \"containers\": [");
         node.remove(PlainNode.podPath(UID));
         sampler.tick();
         node.add(UID, API);

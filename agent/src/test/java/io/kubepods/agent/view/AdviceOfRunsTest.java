@@ -25,13 +25,15 @@ class AdviceOfRunsTest extends PodsFileScenario {
     private static final long MIB = 1 << 20;
 
     private static String pod(int pod, String kind, int memory, String failure) {
+        String policy = kind.equals("StatefulSet") || kind.equals("DaemonSet") ? "Always" : "Never";
         String state = failure.isEmpty() ? "" : "\"terminated\": {\"exitCode\": 137, \"reason\": \"" + failure + "\"}";
         return """
             {"kind": "Pod", "metadata": {"namespace": "s", "name": "p%d", "uid": "%s",
               "ownerReferences": [{"kind": "%s", "name": "w", "controller": true}]},
-             "spec": {"containers": [{"name": "a", "env": [], "resources": {"requests": {"memory": "%dMi"}, "limits": {"memory": "%dMi"}}}]},
+             "spec": {"restartPolicy": "%s",
+              "containers": [{"name": "a", "env": [], "resources": {"requests": {"memory": "%dMi"}, "limits": {"memory": "%dMi"}}}]},
              "status": {"containerStatuses": [{"name": "a", "containerID": "containerd://%s", "state": {%s}}]}},
-            """.formatted(pod, uid(pod), kind, memory, memory, id(pod), state);
+            """.formatted(pod, uid(pod), kind, policy, memory, memory, id(pod), state);
     }
 
     private void pods(String pods) throws IOException {

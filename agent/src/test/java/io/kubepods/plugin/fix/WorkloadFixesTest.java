@@ -77,6 +77,26 @@ class WorkloadFixesTest {
     }
 
     @Test
+    void aCulpritGetsItsLimitAndKeepsWhatItAccepts() throws IOException {
+        String spec = "containers: [{name: app}]";
+        cluster.add("""
+                {kind: Deployment, metadata: {namespace: shop, name: api},
+                 spec: {template: {metadata: {annotations: {kubepods-exporter/accept: io_wait}}, spec: {%s}}}}""".formatted(spec));
+        cluster.add("""
+                {kind: ReplicaSet, spec: {template: {spec: {%s}}},
+                 metadata: {namespace: shop, name: api-h, ownerReferences: [{kind: Deployment, name: api, controller: true}]}}""".formatted(spec));
+        cluster.addPod("api", "api-0", "elm", spec);
+        cluster.addAgent("elm", Map.of("/api/v1/explain", """
+                {namespace: shop, pod: api-0, uid: u, resize: none, qos: {}, time: '2026-01-01T00:00:00Z', problems: [
+                  {id: cpu_hog, severity: 20, title: busy, fixedBy: owner, cause: {kind: unknown}, steps: [{kind: change, text: Limit it., edits: [
+                    {container: app, field: limits.cpu, to: 3700m}, {container: app, field: requests.cpu, to: 10m},
+                    {field: metadata.annotations.kubepods-exporter/accept, to: throttled}]}]}]}"""));
+        cluster.run("explain api-0")
+                .has(
+                        "kubectl patch deploy/api .*\"limits\":.\"cpu\":\"3700m\".,\"requests\":.\"cpu\":\"10m\".*accept\":\"io_wait,throttled\"");
+    }
+
+    @Test
     void aLimitRangeCapsTheValue() {
         cluster.addDeployment("web", GUARANTEED);
         cluster.add(

@@ -24,6 +24,7 @@ import io.kubepods.model.FairShare;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.EvictionOrder;
+import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.Quantities;
@@ -32,6 +33,7 @@ import io.kubepods.model.runtime.RuntimeState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -343,8 +345,7 @@ final class Observations {
                         Objects.requireNonNull(memories.of(cgroup)).before(clock.nanos(time)),
                         null))
                 .filter(Objects::nonNull);
-        List<Shortage.Use> all =
-                Stream.concat(byUid.values().stream(), services).toList();
+        List<Shortage.Use> all = Stream.concat(byOwner(byUid), services).toList();
         long limit = model.node().get(0).memory().limit();
         long used =
                 byUid.values().stream().mapToLong(Shortage.Use::workingSetBytes).sum();
@@ -358,6 +359,17 @@ final class Observations {
         return all.isEmpty()
                 ? null
                 : new Shortage(signal, byUid.get(victimUid), suspects, Shortage.unexplained(free, total, suspects));
+    }
+
+    private Stream<Shortage.Use> byOwner(Map<String, Shortage.Use> byUid) {
+        Map<Owner, List<Shortage.Use>> replicas = new LinkedHashMap<>();
+        byUid.forEach((uid, use) -> {
+            Pod pod = pods.find(uid);
+            replicas.computeIfAbsent(pod == null ? new Owner("", "", uid) : Owner.of(pod), unused -> new ArrayList<>())
+                    .add(use);
+        });
+        return replicas.entrySet().stream()
+                .map(each -> Shortage.Use.sum(each.getKey().path(), each.getValue()));
     }
 
     Map<String, Long> serviceWorkingSets() {

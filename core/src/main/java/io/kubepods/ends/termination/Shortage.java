@@ -1,5 +1,7 @@
 package io.kubepods.ends.termination;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.kubepods.measure.history.Series;
 import java.util.Comparator;
 import java.util.List;
@@ -28,22 +30,47 @@ public record Shortage(
     private static final int MAX_AGE_SECONDS = 20;
 
     /**
-     * @param name namespace/pod, or the path of a system service's cgroup
+     * @param name namespace/pod, namespace/workload for several replicas, or the path of a system service's cgroup
      * @param grownBytes since the lowest value of the last five minutes
      * @param requestBytes 0 for a pod without a request; null for a service, and if the spec is unknown
+     * @param pods the names of several replicas; otherwise null
      */
     public record Use(
             String name,
             long workingSetBytes,
             long grownBytes,
-            @Nullable Long requestBytes) {
+            @Nullable Long requestBytes,
+            @Nullable List<String> pods) {
+        /** The replicas of a workload count together. */
+        static Use sum(String workload, List<Use> replicas) {
+            return replicas.size() == 1
+                    ? replicas.get(0)
+                    : new Use(
+                            workload,
+                            replicas.stream().mapToLong(Use::workingSetBytes).sum(),
+                            replicas.stream().mapToLong(Use::grownBytes).sum(),
+                            replicas.stream()
+                                    .mapToLong(each -> requireNonNullElse(each.requestBytes, 0L))
+                                    .sum(),
+                            replicas.stream().map(Use::name).toList());
+        }
+
+        /** @param pod namespace/name */
+        public boolean includes(String pod) {
+            return pods == null ? name.equals(pod) : pods.contains(pod);
+        }
+
+        public int replicas() {
+            return pods == null ? 1 : pods.size();
+        }
+
         static @Nullable Use of(String name, Series memory, @Nullable Long requestBytes) {
             if (memory.size() == 0 || memory.secondsAgo()[memory.size() - 1] > MAX_AGE_SECONDS) {
                 return null;
             }
             int peak = memory.indexOfLastPeak();
             long lowest = memory.values()[memory.indexOfMin(memory.indexBefore(60 * MINUTES), peak)];
-            return new Use(name, memory.values()[peak], memory.values()[peak] - lowest, requestBytes);
+            return new Use(name, memory.values()[peak], memory.values()[peak] - lowest, requestBytes, null);
         }
 
         /** The scheduler has reserved what a pod requests, so growth up to that causes no shortage. */
@@ -61,10 +88,13 @@ public record Shortage(
         }
     }
 
-    public boolean hasClearSuspect() {
-        return unexplainedBytes == null
+    /** Returns null unless one suspect clearly leads. */
+    public @Nullable Use culprit() {
+        boolean isClear = unexplainedBytes == null
+                && !suspects.isEmpty()
                 && (suspects.size() == 1
                         || suspects.get(0).weight() >= 2 * suspects.get(1).weight());
+        return isClear ? suspects.get(0) : null;
     }
 
     /**

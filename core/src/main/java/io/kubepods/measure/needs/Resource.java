@@ -1,6 +1,7 @@
 package io.kubepods.measure.needs;
 
 import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
 import java.math.BigDecimal;
@@ -56,6 +57,11 @@ public enum Resource {
         return this == CPU
                 ? new ResourceAmounts(BigDecimal.valueOf(amount, 3), null)
                 : new ResourceAmounts(null, BigDecimal.valueOf(amount));
+    }
+
+    /** Formats an amount as in a spec. */
+    public String text(long amount) {
+        return this == CPU ? QuantityText.milliCpu(amount) : QuantityText.bytes(amount);
     }
 
     public long roundUp(long amount) {

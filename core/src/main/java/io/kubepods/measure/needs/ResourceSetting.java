@@ -1,7 +1,6 @@
 package io.kubepods.measure.needs;
 
 import io.kubepods.model.kubelet.Quantities;
-import io.kubepods.model.kubelet.QuantityText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +57,7 @@ public record ResourceSetting(
 
     /** Formats an amount as in a spec. */
     public String text(long amount) {
-        return resource == Resource.CPU ? QuantityText.milliCpu(amount) : QuantityText.bytes(amount);
+        return resource.text(amount);
     }
 
     /** The value after the advice was followed, without optional values. */

@@ -29,7 +29,7 @@ public final class CpuUsers {
     private record User(@Nullable Pod pod, String name, ShortageUse use, boolean isStart) {
         /** A server that was deleted or replaced is not to blame any more. */
         boolean outlivesItsCgroup() {
-            return pod == null || isStart || pod.workload().runsToCompletion();
+            return pod == null || isStart || pod.isBatch();
         }
     }
 
@@ -64,7 +64,20 @@ public final class CpuUsers {
                         new User(pod, container.name(), container.cpu().useAtStart(), true));
     }
 
+    /** Falls back to the last minute if the agent has measured no single seconds, as with a long tick. */
     public List<Consumption> all(List<ContainerState> running) {
+        return hasWaits() ? duringWaits(running) : inLastMinute(running);
+    }
+
+    private static List<Consumption> inLastMinute(List<ContainerState> running) {
+        return running.stream()
+                .filter(each -> each.pod().pod() != null && each.history().coresLastMinute() >= 0)
+                .map(each -> new Consumption(
+                        each.pod().pod(), each.name(), 1e3 * each.history().coresLastMinute(), 1, false))
+                .toList();
+    }
+
+    private List<Consumption> duringWaits(List<ContainerState> running) {
         return Stream.of(running.stream().flatMap(CpuUsers::users), services.values().stream(), removed.stream())
                 .flatMap(each -> each)
                 .filter(each -> each.use.cores(now) >= 0)

@@ -45,7 +45,7 @@ public record Measurements(
      * @param burstsOfHour the ticks of the last hour in which most periods were throttled, without its start
      * @param contention the share of the time in which it waited for CPUs that others used
      * @param contentionDelay by other work on the node; null also if there was none in the last minutes, and before an end
-     * @param coresInShortage its use in the seconds in which the node was short of CPU; null also before an end
+     * @param coresInShortage always null; format 1 of the state file has this field
      * @param shareOfOwnProcesses of its CPU time; null unless it is throttled and has an exec probe
      */
     public record Cpu(
@@ -234,7 +234,7 @@ public record Measurements(
                 container.cpu().burstsOfHour(),
                 Known.number(container.contention()),
                 isRunning ? container.cpu().contentionDelay().delay() : null,
-                isRunning ? Known.number(container.cpu().coresInShortage()) : null,
+                null,
                 isRunning ? Known.number(container.shareOfOwnProcesses()) : null);
     }
 

@@ -198,12 +198,6 @@ public final class ContainerCpu {
         return crowding.delay();
     }
 
-    /** Its use in the seconds of the last minutes in which a container waited; NaN if there was none. */
-    public double coresInShortage() {
-        double afterStart = useInShortage.cores(lastTime);
-        return Double.isNaN(afterStart) ? useAtStart.cores(lastTime) : afterStart;
-    }
-
     /** The ticks of the last hour in which most periods were throttled, without the container's start. */
     public int burstsOfHour() {
         return bursts.get();

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param containers all containers by id without the runtime's prefix, including init and ephemeral ones, running or ended
  * @param accepted the ids of the problems in the annotation {@link #ACCEPT}
  * @param thresholds the annotations {@link #DELAY_THRESHOLD} and {@link #MEMORY_THRESHOLD}, by their key
- * @param runsToCompletion true if its restart policy is Never or OnFailure, as for Jobs, backups and builds
+ * @param isBatch true if its restart policy is Never or OnFailure, as for Jobs, backups and builds
+ * @param hasClients true if one of its containers has a port or a readiness probe
  */
 public record Pod(
         String uid,
@@ -28,7 +29,8 @@ public record Pod(
         StorageSpec storage,
         List<String> accepted,
         Map<String, String> thresholds,
-        boolean runsToCompletion) {
+        boolean isBatch,
+        boolean hasClients) {
     public static final String ACCEPT = "kubepods-exporter/accept";
     public static final String DELAY_THRESHOLD = "kubepods-exporter/delay-threshold";
     public static final String MEMORY_THRESHOLD = "kubepods-exporter/memory-threshold";
@@ -40,7 +42,7 @@ public record Pod(
             Map<String, Container> containers,
             Info info,
             Lifecycle lifecycle) {
-        this(uid, namespace, name, containers, info, lifecycle, StorageSpec.NONE, List.of(), Map.of(), false);
+        this(uid, namespace, name, containers, info, lifecycle, StorageSpec.NONE, List.of(), Map.of(), false, false);
     }
 
     public Pod(String uid, String namespace, String name, Map<String, Container> containers, Info info) {
@@ -65,7 +67,8 @@ public record Pod(
                         storage,
                         accepted,
                         thresholds,
-                        runsToCompletion);
+                        isBatch,
+                        hasClients);
     }
 
     /**
@@ -110,7 +113,7 @@ public record Pod(
                 && info.spec().containers().stream().allMatch(each -> hasSucceeded(each.name()));
     }
 
-    /** True for a pod that a Job has created, also that of a CronJob. */
+    /** True if a Job may retry this pod. For any other question about batch work, use {@link #isBatch}. */
     public boolean isOfJob() {
         return info.workload().kind().endsWith("Job");
     }

@@ -7,8 +7,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.alert.AlertLabels;
 import io.kubepods.alert.AlertStatus;
-import io.kubepods.alert.CrowdedNode;
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.Blame;
+import io.kubepods.diagnosis.BlameWords;
+import io.kubepods.diagnosis.Blames;
 import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
@@ -16,7 +18,9 @@ import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.measure.Known;
-import io.kubepods.model.kubelet.Workload;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.Owner;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.report.AlertReport;
 import io.kubepods.report.PodReport;
 import java.time.Instant;
@@ -26,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link AlertReport}s. */
-public record AlertReporter(List<AlertStatus> all, Instant now) {
+public record AlertReporter(List<AlertStatus> all, Blames blames, Instant now) {
     /** The open alerts of the node and its pods. */
     public List<AlertReport> open() {
         return all.stream().filter(AlertReporter::isOpen).map(this::open).toList();
@@ -36,11 +40,11 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
      * The pod's open alerts, and then the reason for each warning that has none.
      *
      * @param only the name of a container; null for all
-     * @param workload the pod's, which an alert of the node may name
+     * @param inApi null if the API does not have the pod
      */
-    public List<AlertReport> of(PodReport pod, Workload workload, @Nullable String only) {
+    public List<AlertReport> of(PodReport pod, @Nullable Pod inApi, @Nullable String only) {
         List<AlertStatus> own =
-                all.stream().filter(each -> isOf(each, pod, workload)).toList();
+                all.stream().filter(each -> isOf(each, pod, inApi)).toList();
         List<AlertStatus> open = own.stream().filter(AlertReporter::isOpen).toList();
         Stream<AlertReport> missing = pod.problems().stream()
                 .filter(problem -> problem.severity() >= Problem.WARNING
@@ -56,14 +60,16 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
                 .toList();
     }
 
-    private static boolean isOf(AlertStatus status, PodReport pod, Workload workload) {
+    private boolean isOf(AlertStatus status, PodReport pod, @Nullable Pod inApi) {
         AlertLabels labels = status.labels();
         boolean hasNamespace = labels.namespace().equals(pod.namespace());
         if (!status.alert().joinsVictims()) {
             return hasNamespace && labels.pod().equals(pod.pod());
         }
-        boolean isCulprit =
-                labels.workload().equals(workload) || labels.workload().equals(new Workload(workload.kind(), ""));
+        boolean isCulprit = inApi != null
+                && labels.culprit() != null
+                && (labels.workload().equals(Owner.of(inApi).workload())
+                        || blame(status).blames(inApi));
         return (hasNamespace && isCulprit)
                 || pod.problems().stream().anyMatch(each -> each.id().equals(labels.problem()));
     }
@@ -103,26 +109,28 @@ public record AlertReporter(List<AlertStatus> all, Instant now) {
             return "";
         }
         return " The alerts by workload leave it out, because "
-                + (reason.equals(AlertLabels.BATCH) ? "the pod runs to completion." : "the node has an alert.");
+                + switch (reason) {
+                    case AlertLabels.BATCH -> "the pod runs to completion.";
+                    case AlertLabels.POD_ALERTS -> "each waiting workload gets its own.";
+                    default -> "the node has an alert.";
+                };
     }
 
-    private static String crowded(AlertStatus status) {
+    private Blame blame(AlertStatus status) {
+        return blames.of(status.alert() == Alert.NODE_CPU_CONTENTION ? Resource.CPU : Resource.MEMORY);
+    }
+
+    /** A culprit's own problem has its fix. A system service has no page, so its use is here. */
+    private String crowded(AlertStatus status) {
         AlertLabels labels = status.labels();
         String open = status.alert().ruleName() + " is open for the node, with "
                 + count((long) status.value(), "waiting pod") + ". ";
         if (labels.culprit() == null) {
-            return open
-                    + (labels.cause().equals(CrowdedNode.LOW_REQUESTS)
-                            ? "Their requests are too low."
-                            : "The node is too full.");
+            boolean areLow = labels.cause().equals(Blame.Cause.LOW_REQUESTS.label());
+            return open + (areLow ? "Their requests are too low." : "The node is full.") + whyMuted(status);
         }
-        String value = labels.setting() + ": " + status.toSet().text() + forContainer(labels.container());
-        String advice = status.alert() == Alert.NODE_MEMORY_STALL
-                ? " If it has no leak, set " + value + "."
-                : " If its work can wait, set " + value
-                        + " and the annotation kubepods-exporter/accept: throttled, and keep its request. A higher request helps only if that moves pods to other nodes.";
-        return open + "The cause is " + labels.culprit() + "."
-                + (labels.recommended().isEmpty() ? "" : advice);
+        String use = labels.namespace().isEmpty() ? BlameWords.users(blame(status), null) : "";
+        return (open + "The cause is " + labels.culprit() + ". " + use).strip();
     }
 
     private static String forContainer(@Nullable String name) {

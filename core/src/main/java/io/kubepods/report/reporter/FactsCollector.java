@@ -1,5 +1,6 @@
 package io.kubepods.report.reporter;
 
+import io.kubepods.diagnosis.Blames;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.ends.oom.UnattributedMemory;
 import io.kubepods.ends.termination.Termination;
@@ -20,8 +21,6 @@ import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.NodeMemory;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
-import io.kubepods.model.kubelet.PodResources;
-import io.kubepods.model.kubelet.Quantities;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.AbstractList;
@@ -44,19 +43,19 @@ final class FactsCollector {
     private final List<PodState> withSpec;
     private final Map<PodState, Facts.Neighbour> uses = new HashMap<>();
 
-    FactsCollector(NodeModel model, List<Termination> ends, Instant now) {
+    FactsCollector(NodeModel model, Blames blames, List<Termination> ends, Instant now) {
         this.model = model;
         this.now = now;
         withSpec =
                 model.shownPods().stream().filter(pod -> pod.spec().isKnown()).toList();
         NodeMemory memory = model.node().get(0).memory();
-        List<Facts.Service> services = new ArrayList<>();
-        model.serviceWorkingSets().forEach((cgroup, bytes) -> services.add(new Facts.Service(cgroup, bytes)));
+
         node = new Facts.Node(
                 Known.amount(memory.total()),
                 Known.amount(memory.available()),
                 Known.amount(memory.limit()),
-                services,
+                blames.cpu(),
+                blames.memory(),
                 ends.stream().filter(FactsCollector::isShortage).toList(),
                 model.statusAge());
     }
@@ -72,20 +71,8 @@ final class FactsCollector {
                 .toList();
     }
 
-    /** Leaves out the sandbox and ended containers, whose histories have stopped. */
     private Facts.Neighbour use(PodState pod) {
-        Quantities requests = PodResources.of(pod.spec()).requests();
-        Cgroup cgroup = pod.cgroup();
-        return new Facts.Neighbour(
-                pod.toString(),
-                model.shownContainersOf(pod).stream()
-                        .mapToDouble(each -> each.history().coresLastMinute())
-                        .filter(Double::isFinite)
-                        .sum(),
-                Math.max(0, requests.cpuMillis()) / 1e3,
-                cgroup == null ? null : Known.amount(cgroup.sample().workingSet()),
-                Math.max(0, requests.memoryBytes()),
-                measure(pod));
+        return new Facts.Neighbour(pod.toString(), measure(pod));
     }
 
     /** Those of the pod, and of each container that runs or is in the spec. */

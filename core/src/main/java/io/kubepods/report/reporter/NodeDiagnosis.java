@@ -3,6 +3,7 @@ package io.kubepods.report.reporter;
 import io.kubepods.alert.Harm;
 import io.kubepods.alert.PodHarms;
 import io.kubepods.diagnosis.Acceptance;
+import io.kubepods.diagnosis.Blames;
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Problem;
@@ -40,6 +41,7 @@ public final class NodeDiagnosis {
     public NodeDiagnosis(
             NodeModel model,
             Advisor advisor,
+            Blames blames,
             List<Termination> terminations,
             Function<String, @Nullable Pod> pods,
             Instant now) {
@@ -48,7 +50,7 @@ public final class NodeDiagnosis {
         this.advisor = advisor;
         this.pods = pods;
         this.now = now;
-        facts = new FactsCollector(model, terminations, now);
+        facts = new FactsCollector(model, blames, terminations, now);
         ends = terminations;
     }
 

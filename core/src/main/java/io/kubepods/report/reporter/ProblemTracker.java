@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -150,6 +151,15 @@ public final class ProblemTracker {
         }
         boolean hasLostPods = all.size() != problems.size() + leftOut.size();
         return hasChanged || hasLostPods ? bounded(all) : problems;
+    }
+
+    /** Makes the next {@link #update} diagnose these pods, whatever their turn. Returns false if there is none. */
+    public boolean invalidate(Predicate<Pod> isOutdated) {
+        List<Tracked> outdated = tracked.values().stream()
+                .filter(each -> each.version != null && isOutdated.test(each.version))
+                .toList();
+        outdated.forEach(each -> each.turn = 0);
+        return !outdated.isEmpty();
     }
 
     /** Returns those of the last {@link #update}. */

@@ -1,12 +1,10 @@
 package io.kubepods.dashboards.rules;
 
 import static io.kubepods.dashboards.rules.Queries.HAS_OWN_NAMESPACE;
-import static io.kubepods.dashboards.rules.Queries.LONG;
 import static io.kubepods.dashboards.rules.Queries.SHORT;
 import static io.kubepods.dashboards.rules.Queries.is;
 import static io.kubepods.dashboards.rules.Queries.join;
 import static io.kubepods.dashboards.rules.Queries.series;
-import static io.kubepods.dashboards.rules.Queries.toSetOrZero;
 import static io.kubepods.measure.needs.Resource.CPU;
 import static io.kubepods.measure.needs.Resource.MEMORY;
 
@@ -14,6 +12,7 @@ import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.needs.Resource;
+import io.kubepods.model.kubelet.Owner;
 import java.util.stream.Stream;
 
 /** All alerts with their words, either by workload or by pod. */
@@ -28,7 +27,12 @@ final class AlertTable {
             {{- else if lt $value 1e9 }}, up to about {{ reReplaceAll `.*\\.0?(\\d+)(\\d\\d)` "$1.$2" $digits }} s at a time{{ end }}.""";
 
     private static final String SETTING = "{{ $labels.setting }}";
-    private static final String WITH_A_LIMIT = "limit!=\"\"" + HAS_OWN_NAMESPACE;
+
+    /** Batch pods without a workload may have any limits at once, so none of those is an old one. */
+    private static final String WITH_A_LIMIT =
+            "limit!=\"\", workload!=\"" + Owner.ANY_BATCH_POD + "\"" + HAS_OWN_NAMESPACE;
+
+    private static final String IF_BATCH_PODS = "{{ if eq $labels.workload \"" + Owner.ANY_BATCH_POD + "\" }}";
     private static final String WANTED = ", muted_by=\"\"" + HAS_OWN_NAMESPACE;
 
     /** A tenant can give a workload any name, and people paste this into a shell. The plugin would take Knative's Service for Kubernetes' own. */
@@ -36,19 +40,26 @@ final class AlertTable {
             "{{ print $labels.workload_kind \"/\" $labels.workload | reReplaceAll \"^Service/|[^A-Za-z0-9_./-]\" \"\" }}";
 
     private final boolean byWorkload;
+
+    /** How long a warning outlasts its series. */
+    private final String hold;
+
     private final String owner;
     private final String subject;
     private final String explain;
     private final String explainEnded;
     private final String ifLeak;
 
-    AlertTable(boolean byWorkload) {
+    AlertTable(boolean byWorkload, String hold) {
+        this.hold = hold;
         this.byWorkload = byWorkload;
         if (byWorkload) {
-            owner = "{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}";
+            owner = IF_BATCH_PODS
+                    + "batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}";
             subject = "{{ with $labels.container }}Container {{ . }} of {{ end }}" + owner;
-            explain = "Run: kubectl kubepods explain " + WORKLOAD_ARGUMENT + " -n {{ $labels.namespace }}";
-            explainEnded = explain + " --since 1d";
+            String ofWorkload = "{{ else }}explain " + WORKLOAD_ARGUMENT + "{{ end }} -n {{ $labels.namespace }}";
+            explain = "Run: kubectl kubepods " + IF_BATCH_PODS + "explain" + ofWorkload;
+            explainEnded = "Run: kubectl kubepods " + IF_BATCH_PODS + "incidents" + ofWorkload + " --since 1d";
             ifLeak = "{{- if match \"1$\" (printf \"%.1f\" $value) }}";
         } else {
             owner = "{{ $labels.namespace }}/{{ $labels.pod }}";
@@ -69,18 +80,19 @@ final class AlertTable {
     }
 
     private Rule ofPod(Alert alert, String queryByWorkload, String runbookByWorkload) {
-        return byWorkload
+        Rule rule = byWorkload
                 ? new Rule(alert.ruleName(), queryByWorkload).runbook(runbookByWorkload)
                 : new Rule(alert.ruleName(), series(is(alert) + HAS_OWN_NAMESPACE, SHORT))
                         .runbook(PROBLEM_PAGE + "{{ $labels.problem }}");
+        return rule.ofNamespace();
     }
 
     private Rule withoutValue(Alert alert) {
-        return ofPod(alert, join("max", series(is(alert) + WANTED, LONG), "setting"));
+        return ofPod(alert, join("max", series(is(alert) + WANTED, hold), "setting"));
     }
 
-    private static ValueQuery higherLimit(Alert alert, Resource resource, String... dropped) {
-        return new ValueQuery(resource, is(alert) + WANTED, LONG, dropped).withoutOldLimits(WITH_A_LIMIT);
+    private ValueQuery higherLimit(Alert alert, Resource resource, String... dropped) {
+        return new ValueQuery(resource, is(alert) + WANTED, hold, dropped).withoutOldLimits(WITH_A_LIMIT);
     }
 
     private String raise(Resource resource) {
@@ -108,10 +120,10 @@ final class AlertTable {
         String loops = is(Alert.OOM_LOOP) + WANTED;
         // Alertmanager holds the warning back during a loop, and would send it after the cure.
         String endedLoops =
-                series(loops, LONG) + "\nunless ignoring (alert, recommended, leak) " + series(kills, SHORT);
+                series(loops, hold) + "\nunless ignoring (alert, recommended, leak) " + series(kills, SHORT);
         Rule anyKill = ofPod(
                 Alert.OOM,
-                new ValueQuery(MEMORY, kills, LONG, "alert")
+                new ValueQuery(MEMORY, kills, hold, "alert")
                         .unlessPodHas(endedLoops)
                         .withLeak()
                         .withoutOldLimits(WITH_A_LIMIT)
@@ -145,7 +157,7 @@ final class AlertTable {
                                 explainEnded));
     }
 
-    /** By workload, the node's alert is enough. */
+    /** The agent mutes each of these series, so the alerts by workload need no rule for them. */
     private Stream<Rule> ofNodeVictims() {
         if (byWorkload) {
             return Stream.empty();
@@ -160,8 +172,8 @@ final class AlertTable {
     private Stream<Rule> ofOtherTerminations() {
         // Replicas can name different problems and settings for the same trouble, so only a CPU limit has a value here.
         String down = is(Alert.POD_DOWN) + WANTED;
-        String downValues = Queries.toSet(CPU, down + ", setting=\"" + CPU.limitName + "\"", LONG) + "\nor 0 * "
-                + series(down, LONG);
+        String downValues = Queries.toSet(CPU, down + ", setting=\"" + CPU.limitName + "\"", hold) + "\nor 0 * "
+                + series(down, hold);
         return Stream.of(
                 withoutValue(Alert.EVICTED)
                         .summary((byWorkload
@@ -171,6 +183,7 @@ final class AlertTable {
                         .description(
                                 "{{ if eq $labels.resource \"ephemeral-storage\" }}It exceeded a storage limit, or the node was short of disk space.",
                                 "{{- else if eq $labels.resource \"memory\" \"inodes\" \"pids\" }}The node was short of {{ $labels.resource }}.{{ end }}",
+                                "{{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}",
                                 explainEnded),
                 ofPod(
                                 Alert.POD_DOWN,
@@ -213,11 +226,11 @@ final class AlertTable {
                                 raise(CPU),
                                 "If no client waits, you can accept the delay instead.",
                                 explain),
-                ofPod(Alert.CPU_CONTENTION, new ValueQuery(CPU, is(Alert.CPU_CONTENTION) + WANTED, LONG).text())
+                ofPod(Alert.CPU_CONTENTION, new ValueQuery(CPU, is(Alert.CPU_CONTENTION) + WANTED, hold).text())
                         .summary(subject + " keeps waiting for the CPUs of " + (byWorkload ? "its node" : NODE) + ".")
                         .description(
                                 "{{ if eq $labels.problem \"cpu_stolen\" }}The hypervisor takes them away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}",
-                                raise(CPU),
+                                raise(CPU, Raise.When.NOW, SETTING, ", and a lower limit with it"),
                                 explain),
                 ofPod(Alert.RECLAIMING, higherLimit(Alert.RECLAIMING, MEMORY).text())
                         .summary(subject + " is slowed down by a memory limit.")
@@ -246,7 +259,7 @@ final class AlertTable {
                                         + ", and the kernel can free hardly any of it.",
                                 raise(MEMORY),
                                 explain),
-                ofPod(Alert.PROBLEM, new ValueQuery(MEMORY, is(Alert.PROBLEM) + WANTED, LONG).text())
+                ofPod(Alert.PROBLEM, new ValueQuery(MEMORY, is(Alert.PROBLEM) + WANTED, hold).text())
                         .summary(subject + " has the problem {{ $labels.problem }}.")
                         .description("The runbook says what that means.", raise(MEMORY), explain));
     }
@@ -325,32 +338,34 @@ final class AlertTable {
     }
 
     Stream<Rule> ofNeighbours() {
+        String cpuAdvice = """
+                {{- if eq $labels.cause "workload" }} At those moments, the workload uses far more CPU than it requests.
+                %s
+                {{- else if eq $labels.cause "container_runtime" }} At those moments, this part of Kubernetes uses much of the CPU time.
+                Do not limit it. Find out why it is so busy, for example because many pods start.
+                {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time.
+                Unless pods depend on it, limit it, for example with CPUQuota of systemd.
+                {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they need. Raise their requests.cpu.
+                {{- else }} The node is full, so higher requests do not help. Add nodes, or run fewer pods.{{ end }}
+                """.formatted(FixWords.limitForCulprit(valueOr(CPU, "half of its use")));
+        String memoryAdvice = """
+                {{- if eq $labels.cause "workload" }} The workload holds far more memory than it requests.
+                %s
+                {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes holds much of the memory. Do not limit it, but raise the kubelet's kubeReserved.
+                {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
+                {{- else }} The node is full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
+                """.formatted(FixWords.requestForCulprit(valueOr(MEMORY, "its use")));
         return Stream.of(
-                ofCrowdedNode(Alert.NODE_CPU_CONTENTION, "CPUs", CPU, """
-                        {{- if eq $labels.cause "workload" }} At those moments, the {{ $labels.workload_kind }} {{ $labels.culprit }} uses far more CPU than it requests.
-                        If its work can wait, set %s,
-                        and add the annotation kubepods-exporter/accept: throttled. Otherwise raise requests.cpu of the waiting pods.
-                        {{- else if eq $labels.cause "system_service" }} At those moments, this system service uses much of the CPU time. Limit it, for example with CPUQuota of systemd.
-                        {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they use, or none. Set their requests.cpu higher.
-                        {{- else }} The node is too full. Move pods to other nodes, or raise requests.cpu of the waiting pods.{{ end }}
-                        """.formatted(
-                                settingOr("limits.cpu: %.0fm", "a lower CPU limit"))),
-                ofCrowdedNode(Alert.NODE_MEMORY_STALL, "memory", MEMORY, """
-                        {{- if eq $labels.cause "workload" }} The {{ $labels.workload_kind }} {{ $labels.culprit }} holds far more memory than it requests. Look for a leak.
-                        If it needs that much, set %s,
-                        so that it gets a node with enough room.
-                        {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
-                        {{- else }} The node is too full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
-                        """.formatted(
-                                settingOr("requests.memory: %.0fMi", "a higher request"))));
+                ofCrowdedNode(Alert.NODE_CPU_CONTENTION, "CPUs", CPU, cpuAdvice),
+                ofCrowdedNode(Alert.NODE_MEMORY_STALL, "memory", MEMORY, memoryAdvice));
     }
 
-    private String settingOr(String format, String withoutValue) {
+    private String valueOr(Resource resource, String withoutValue) {
         String otherwise = byWorkload
-                ? "{{ if and $labels.workload (gt $value 0.0) }}{{ printf \"" + format + "\" $value }}{{ else }}"
-                        + withoutValue + "{{ end }}"
+                ? "{{ if and $labels.workload (gt $value 0.0) }}{{ printf \"%.0f\" $value }}" + Queries.unit(resource)
+                        + "{{ else }}" + withoutValue + "{{ end }}"
                 : withoutValue;
-        return "{{ with $labels.recommended }}{{ $labels.setting }}: {{ . }}{{ else }}" + otherwise
+        return "{{ with $labels.recommended }}{{ . }}{{ else }}" + otherwise
                 + "{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }}";
     }
 
@@ -362,8 +377,10 @@ final class AlertTable {
         String waiting = "{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}";
         String command = "Run: kubectl kubepods explain node/" + NODE;
         if (byWorkload) {
-            query = join("max", toSetOrZero(resource, matchers + ", workload!=\"\"", LONG), "setting") + "\nor "
-                    + series(matchers + ", workload=\"\"", LONG);
+            String culprits = is(alert) + WANTED + ", workload!=\"\"";
+            ValueQuery values = new ValueQuery(resource, culprits, hold, "setting");
+            query = (resource == CPU ? values.lowest().withoutOldLimits(culprits) : values).text() + "\nor "
+                    + series(is(alert) + WANTED + ", workload=\"\"", hold);
             waiting = "{{ if $labels.workload }}Other pods wait.{{ else }}" + waiting + "{{ end }}";
             node = "{{ or $labels.node $labels.instance \"its nodes\" }}";
             command = "{{ if $labels.workload }}" + explain + "\n{{- else }}" + command + "{{ end }}";

@@ -19,11 +19,29 @@ final class Rule {
     private String summary = "";
     private List<String> description = List.of();
     private String runbook;
+    private boolean isOfNamespace;
 
     Rule(String name, String expression) {
         this.name = name;
         this.expression = expression;
         runbook = "deploy/rules/README.md#" + name.toLowerCase(Locale.ROOT);
+    }
+
+    /** The chart's choice of namespaces applies to this alert. */
+    Rule ofNamespace() {
+        isOfNamespace = true;
+        return this;
+    }
+
+    /**
+     * Returns what the chart must know about this rule.
+     *
+     * @param withShortRanges the same rule, if its series do not outlast the problem
+     */
+    String traits(Rule withShortRanges) {
+        String shorter = withShortRanges.expression;
+        return "%s:\n  ofNamespace: %b\n".formatted(name, isOfNamespace)
+                + (shorter.equals(expression) ? "" : "  exprWithShortRange: |\n" + shorter.indent(4));
     }
 
     Rule comment(String text) {

@@ -6,6 +6,8 @@ import static io.kubepods.dashboards.rules.Queries.series;
 import static io.kubepods.dashboards.rules.Queries.toSetOrZero;
 
 import io.kubepods.measure.needs.Resource;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The query of an alert by workload whose value is the one to set: the highest of all replicas, in millicores or MiB.
@@ -21,6 +23,7 @@ final class ValueQuery {
     private final String range;
     private final String[] dropped;
     private String values;
+    private String best = "max";
     private String fraction = "";
     private String withoutOldLimits = "";
 
@@ -31,6 +34,12 @@ final class ValueQuery {
         this.range = range;
         this.dropped = dropped;
         values = toSetOrZero(resource, matchers, range);
+    }
+
+    /** Takes the lowest value instead, for a limit that must fall. */
+    ValueQuery lowest() {
+        best = "min";
+        return this;
     }
 
     /** Leaves out the pods that have a series in this query. */
@@ -54,7 +63,7 @@ final class ValueQuery {
     }
 
     /**
-     * Leaves out a limit if an alert about another limit of the container asks for more. Otherwise a message about the new limit would also ask for
+     * Leaves out a limit if an alert about another limit of the container has a better value. Otherwise a message about the new limit would also ask for
      * the value that has just failed.
      *
      * @param others selects the alerts that count
@@ -63,14 +72,26 @@ final class ValueQuery {
         String all = gauge(resource, others, range);
         withoutOldLimits = " unless ignoring (%s) (\n%s)"
                 .formatted(
-                        OF_KIND,
-                        (join("max", all, OF_KIND) + " < ignoring (limit) group_left () "
-                                        + join("max", all, OF_KIND, "limit"))
+                        Stream.concat(Stream.of(OF_KIND.split(", ", -1)), Stream.of(dropped))
+                                .distinct()
+                                .collect(Collectors.joining(", ")),
+                        (join(best, all, OF_KIND) + " != ignoring (limit) group_left () "
+                                        + join(best, all, OF_KIND, "limit"))
                                 .indent(2));
         return this;
     }
 
     String text() {
-        return join("max", values, dropped) + fraction + withoutOldLimits;
+        return joined() + fraction + withoutOldLimits;
+    }
+
+    /** The 0 of a replica without a value must not count as the lowest. */
+    private String joined() {
+        if (best.equals("max")) {
+            return join(best, values, dropped);
+        }
+        String lowest = join(best, Queries.toSet(resource, matchers, range), dropped) + "\nor "
+                + join(best, "0 * " + series(matchers, range), dropped);
+        return "(\n" + lowest.indent(2) + ")";
     }
 }

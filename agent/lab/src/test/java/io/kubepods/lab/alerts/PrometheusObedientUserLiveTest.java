@@ -43,7 +43,7 @@ class PrometheusObedientUserLiveTest {
                 .map(each -> Stream.of("alert", "limit", "setting")
                         .map(name -> each.labels().getOrDefault(name, ""))
                         .collect(Collectors.joining(
-                                " ", "", " " + Math.floor(each.values().get(scrape)))))
+                                " ", "", " " + Math.floor(each.values().getOrDefault(scrape, Double.NaN)))))
                 .sorted()
                 .toList();
     }

@@ -115,10 +115,10 @@ class PrometheusWorkloadsLiveTest {
     }
 
     @Test
-    void loopsOfBatchWorkOnlyWarnAndPodsWithoutAnOwnerStayApart() throws Exception {
+    void loopsOfBatchWorkOnlyWarnAndPodsWithoutAnOwnerCountTogether() throws Exception {
         eachMinute(5, List.of(cluster.run("", "ci", "build"), cluster.run("", "ci", "build")), TestPod::killProcess);
 
-        assertFired("warning oom build-1 256Mi", "warning oom build-2 256Mi");
+        assertFired("warning oom * 256Mi");
     }
 
     @Test

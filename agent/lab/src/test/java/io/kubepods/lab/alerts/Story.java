@@ -32,6 +32,10 @@ record Story(String title, Script script) {
                     "a CronJob that is killed in each run, every 30 minutes", cluster -> cronJob(cluster, 30 * MINUTE)),
             new Story("a pod that is killed every 45 minutes", cluster -> kills(cluster, 1, 45 * MINUTE)),
             new Story("one noisy pod with 40 neighbours", cluster -> noisyPod(cluster.nodes.get(0), 40)),
+            new Story(
+                    "one noisy server with 40 neighbours in ten namespaces",
+                    cluster -> noisyServer(cluster.nodes.get(0))),
+            new Story("twelve killed runs of a task whose pods have no owner", Story::tasks),
             new Story("a node's OOM with ten victims", Story::nodeOom),
             new Story("38 backups and builds that use their whole limit", Story::batch),
             new Story("a rollout of 12 replicas that are all in an OOM loop, undone after an hour", Story::badRollout),
@@ -101,6 +105,37 @@ record Story(String title, Script script) {
             node.addPressure("", "cpu.pressure", 950);
             servers.forEach(each -> each.main.run(100, 400));
             encoder.main.run(12_000, 300);
+        };
+    }
+
+    /** The neighbours request a fifth of what they use. */
+    private static IntConsumer noisyServer(AlertNode node) {
+        node.setSize("32", "64Gi");
+        List<TestPod> servers = IntStream.range(0, 40)
+                .mapToObj(i -> node.runUnlimited("Deployment", "team" + i % 10, "web" + i + "-0", 20)
+                        .withPort())
+                .toList();
+        TestPod checkout =
+                node.runUnlimited("Deployment", "pay", "checkout-0", 1_000).withPort();
+        return second -> {
+            node.addPressure("", "cpu.pressure", 950);
+            servers.forEach(each -> each.main.run(100, 400));
+            checkout.main.run(28_000, 0);
+        };
+    }
+
+    /** As with Airflow, each run is a pod with a new name. One starts every ten minutes. */
+    private static IntConsumer tasks(AlertCluster cluster) {
+        Deque<TestPod> runs = new ArrayDeque<>();
+        return second -> {
+            int sinceStart = second < 2 * HOUR ? second % (10 * MINUTE) : -1;
+            if (sinceStart == 0) {
+                runs.add(cluster.run("", "airflow", "load"));
+            } else if (sinceStart == 2 * MINUTE) {
+                runs.getLast().killProcess();
+            } else if (sinceStart == 2 * MINUTE + 1) {
+                runs.getLast().fail(137, "OOMKilled");
+            }
         };
     }
 

@@ -6,6 +6,7 @@ import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.alert.AlertLabels;
+import io.kubepods.alert.OpenAlert;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.linux.kernel.KernelFile;
@@ -36,7 +37,7 @@ import tools.jackson.databind.JsonNode;
  * @param contentionEstimate the gauge of the delay by other work
  * @param hasWarned true if a warning was exported at any time
  * @param advisedMillis the recommended CPU limit; the request in a run with a neighbour
- * @param alerts those that have opened, by their name
+ * @param alerts those that have opened and are not muted, by their name and workload
  */
 record Judgement(
         Run run,
@@ -49,6 +50,7 @@ record Judgement(
     private static final Duration STEP = Duration.ofMillis(100);
     private static final int STEPS = 9_000;
     private static final int STEPS_PER_SCRAPE = 300;
+    private static final String PORT = "\"ports\": [{\"containerPort\": 80}],";
     private static final String POD = PlainNode.podPath(1);
     private static final String CONTAINER = PlainNode.containerPath(1, 1);
     private static final String NEIGHBOUR = PlainNode.containerPath(2, 2);
@@ -68,14 +70,18 @@ record Judgement(
 
     /** True if an alert or a problem asks for a higher limit. */
     boolean blamesLimit() {
-        return alerts.containsKey(Alert.THROTTLED.label())
+        return alerts.values().stream().anyMatch(each -> each.alert().equals(Alert.THROTTLED.label()))
                 || problems.stream()
                         .flatMap(each -> each.raise().stream())
                         .anyMatch(each -> each.setting().equals("limits.cpu"));
     }
 
-    Optional<AlertLabels> nodeAlert() {
-        return Optional.ofNullable(alerts.get(Alert.NODE_CPU_CONTENTION.label()));
+    /** Returns the alert that asks the workload to change this setting. */
+    Optional<AlertLabels> asking(String workload, String setting) {
+        return alerts.values().stream()
+                .filter(each -> each.workload().name().equals(workload)
+                        && each.setting().equals(setting))
+                .findFirst();
     }
 
     static Judgement of(Run run, Duration tick, Path directory) throws IOException {
@@ -131,8 +137,11 @@ record Judgement(
             if (step % STEPS_PER_SCRAPE == 0) {
                 hasWarned |= sampler.sample(model -> new Reports(sampler).problems()).stream()
                         .anyMatch(each -> each.pod().equals("web") && each.level() != Level.INFO);
-                sampler.sample(model -> new Reports(sampler).alerts())
-                        .forEach(each -> alerts.putIfAbsent(each.labels().alert(), each.labels()));
+                sampler.sample(model -> new Reports(sampler).alerts()).stream()
+                        .map(OpenAlert::labels)
+                        .filter(each -> each.mutedBy() == null)
+                        .forEach(each -> alerts.putIfAbsent(
+                                each.alert() + " " + each.workload().name(), each));
             }
         }
         return hasWarned;
@@ -168,11 +177,13 @@ record Judgement(
         String limits = run.quotaMicros() < 0 ? "" : ", \"limits\": {\"cpu\": \"" + run.limitMillis() + "m\"}";
         String resources = "\"resources\": {\"requests\": {\"cpu\": \"" + run.requestMillis() + "m\"}" + limits + "},";
         List<String> pods = new ArrayList<>();
-        pods.add(level.equals("pod") ? pod(1, "web", resources, "") : pod(1, "web", "", resources));
+        pods.add(level.equals("pod") ? pod(1, "web", resources, PORT) : pod(1, "web", "", PORT + resources));
         if (run.hasNeighbour()) {
             node.add(PlainNode.uid(2), PlainNode.id(2));
             node.init(NEIGHBOUR, 200, "batch");
-            pods.add(pod(2, "batch", "", "\"resources\": {\"requests\": {\"cpu\": \"8\"}},"));
+            long serving = run.servingRequestMillis();
+            String request = "\"resources\": {\"requests\": {\"cpu\": \"" + (serving > 0 ? serving : 8_000) + "m\"}},";
+            pods.add(pod(2, "batch", "", serving > 0 ? PORT + request : request));
         }
         node.writePods(pods.stream(), Instant.EPOCH);
         return node;
@@ -201,7 +212,10 @@ record Judgement(
                 JsonNode counters = run.line().get("counters");
                 return pressure(repeated(run, counters, step, "/4"), repeated(run, counters, step, "/5"));
             } else if (path.endsWith(NEIGHBOUR + "/cpu.pressure")) {
-                return pressure(0, 0);
+                JsonNode own = run.line().get("neighbour_pressure");
+                return own == null
+                        ? pressure(0, 0)
+                        : pressure(repeated(run, own, step, "/0"), repeated(run, own, step, "/1"));
             } else if (path.endsWith(NEIGHBOUR + "/cpu.stat")) {
                 return PlainNode.cpuStat(repeated(run, run.line().get("neighbour_usage_usec"), step, ""), 0, 0, 0);
             }

@@ -52,7 +52,9 @@ class ModelLatencyBenchmark {
             new Case(0, 100, 400),
             new Case(0, 250, 150),
             new Case(0, 400, 2_000),
-            new Case(0, 2_000, 1_000));
+            new Case(0, 2_000, 1_000),
+            new Case(0, 100, 1_000).withServingRequest(8_000),
+            new Case(0, 100, 3_000).withServingRequest(1_000));
 
     /** One for each CPU of this machine. */
     private static final BlockingQueue<ModelGuest> GUESTS = Stream.generate(() -> new ModelGuest(CPUS))
@@ -73,6 +75,10 @@ class ModelLatencyBenchmark {
     private record Trial(Judgement agent, long enoughMillis, Run cured) {
         double factor() {
             return (double) agent.advisedMillis() / enoughMillis;
+        }
+
+        double neighbourSlowerBy() {
+            return cured.neighbourLatency() - agent.run().neighbourLatency();
         }
     }
 
@@ -109,14 +115,22 @@ class ModelLatencyBenchmark {
         List<Trial> alerted = all.stream().filter(each -> each.agent.hasAlert()).toList();
         print("alerted from 300 ms", share(judged, each -> each.run().delay() >= 0.3, Judgement::hasAlert));
         print("alerted under 100 ms", share(judged, each -> each.run().delay() < 0.1, Judgement::hasAlert));
+        List<Trial> besideServers = alerted.stream()
+                .filter(each -> each.cured.servingRequestMillis() > 0)
+                .toList();
         print(
-                "the alert names the neighbour",
-                count(
-                        alerted,
-                        each -> each.agent
-                                .nodeAlert()
-                                .filter(alert -> "shop/batch".equals(alert.culprit()))
-                                .isPresent()));
+                "a worker gets a limit",
+                share(
+                        judged,
+                        each -> each.hasAlert() && each.run().servingRequestMillis() == 0,
+                        ModelLatencyBenchmark::limitsNeighbour));
+        print("a server gets a limit", count(besideServers, each -> limitsNeighbour(each.agent)));
+        print(
+                "the waiting server is 100 ms slower afterwards",
+                count(alerted, each -> each.cured.delay() > each.agent.run().delay() + 0.1));
+        print(
+                "the busy server is 100 ms slower afterwards",
+                count(besideServers, each -> each.neighbourSlowerBy() > 0.1));
         print(
                 "a harmless limit is blamed",
                 share(
@@ -191,16 +205,28 @@ class ModelLatencyBenchmark {
         return limit;
     }
 
-    /** Sets the limit that the alert recommends for the neighbour. Without one, the alert asks for a higher request. */
+    /** Each workload does what its own alert says. */
     private static Run afterAlert(ModelServer server, Judgement agent) throws IOException {
-        String limit = agent.nodeAlert().map(AlertLabels::recommended).orElse("");
-        return limit.isEmpty()
-                ? withAdvice(server, agent)
-                : server.run(Case.of(agent.run())
-                        .withNeighbourLimit(new Quantity(limit)
-                                .getNumericalAmount()
-                                .movePointRight(3)
-                                .longValue()));
+        Case before = Case.of(agent.run());
+        Case raised =
+                agent.asking("web", "requests.cpu").isPresent() ? before.withAdvice(agent.advisedMillis()) : before;
+        Case limited = agent.asking("batch", "limits.cpu")
+                .map(each -> raised.withNeighbourLimit(millis(each)))
+                .orElse(raised);
+        return server.run(agent.asking("batch", "requests.cpu")
+                .map(each -> limited.withServingRequest(millis(each)))
+                .orElse(limited));
+    }
+
+    private static boolean limitsNeighbour(Judgement agent) {
+        return agent.asking("batch", "limits.cpu").isPresent();
+    }
+
+    private static long millis(AlertLabels alert) {
+        return new Quantity(alert.recommended())
+                .getNumericalAmount()
+                .movePointRight(3)
+                .longValue();
     }
 
     private static Run withAdvice(ModelServer server, Judgement agent) throws IOException {
@@ -240,13 +266,14 @@ class ModelLatencyBenchmark {
         Judgement agent = trial.agent;
         System.out.printf(
                 Locale.ROOT,
-                "%-76s client %6.3f s, agent %6.3f s, advice %5dm, enough %5dm, then %6.3f s %s%n",
+                "%-76s client %6.3f s, agent %6.3f s, advice %5dm, enough %5dm, then %6.3f s, neighbour %+.3f s %s%n",
                 agent.run(),
                 agent.run().delay(),
                 agent.run().hasNeighbour() ? agent.contentionEstimate() : agent.estimate(),
                 agent.advisedMillis(),
                 trial.enoughMillis,
                 trial.cured.delay(),
+                trial.neighbourSlowerBy(),
                 agent.alerts().values().stream()
                         .map(each -> each.alert() + " " + each.cause() + " " + each.recommended())
                         .toList());

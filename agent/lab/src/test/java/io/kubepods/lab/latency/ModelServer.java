@@ -15,10 +15,19 @@ final class ModelServer {
     private final ModelGuest guest;
     private final Path file;
 
-    /** 0 stands for none. Only a case with a neighbour has a request. */
-    record Case(long limitMillis, long requestMillis, long neighbourMillis, long neighbourLimitMillis) {
+    /**
+     * 0 stands for none. Only a case with a neighbour has a request.
+     *
+     * @param servingRequestMillis the request of a neighbour that is a server
+     */
+    record Case(
+            long limitMillis,
+            long requestMillis,
+            long neighbourMillis,
+            long neighbourLimitMillis,
+            long servingRequestMillis) {
         Case(long limitMillis, long requestMillis, long neighbourMillis) {
-            this(limitMillis, requestMillis, neighbourMillis, 0);
+            this(limitMillis, requestMillis, neighbourMillis, 0, 0);
         }
 
         static Case limit(long millis) {
@@ -31,18 +40,28 @@ final class ModelServer {
                             run.limitMillis(),
                             run.requestMillis(),
                             run.neighbourMillis(),
-                            run.line().path("neighbour_limit_millis").asLong(0))
+                            run.line().path("neighbour_limit_millis").asLong(0),
+                            run.servingRequestMillis())
                     : limit(run.limitMillis());
         }
 
         Case withAdvice(long millis) {
             return neighbourMillis == 0
                     ? limit(millis)
-                    : new Case(limitMillis == 0 ? 0 : Math.max(limitMillis, millis), millis, neighbourMillis);
+                    : new Case(
+                            limitMillis == 0 ? 0 : Math.max(limitMillis, millis),
+                            millis,
+                            neighbourMillis,
+                            neighbourLimitMillis,
+                            servingRequestMillis);
         }
 
         Case withNeighbourLimit(long millis) {
-            return new Case(limitMillis, requestMillis, neighbourMillis, millis);
+            return new Case(limitMillis, requestMillis, neighbourMillis, millis, servingRequestMillis);
+        }
+
+        Case withServingRequest(long millis) {
+            return new Case(limitMillis, requestMillis, neighbourMillis, neighbourLimitMillis, millis);
         }
     }
 
@@ -80,13 +99,14 @@ final class ModelServer {
     private void record(Case wanted) throws IOException {
         String line = guest.record(String.format(
                 Locale.ROOT,
-                "%s,%d,limit=%d,request=%d,neighbour=%d,neighbour-limit=%d",
+                "%s,%d,limit=%d,request=%d,neighbour=%d,neighbour-limit=%d,serving-request=%d",
                 load,
                 seed,
                 wanted.limitMillis,
                 wanted.requestMillis,
                 wanted.neighbourMillis,
-                wanted.neighbourLimitMillis));
+                wanted.neighbourLimitMillis,
+                wanted.servingRequestMillis));
         Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 }

@@ -89,7 +89,8 @@ class RecordedLatencyTest {
 
         assertTrue(agent.estimate() > 0.15);
         assertFalse(agent.blamesLimit());
-        assertEquals("shop/batch", agent.nodeAlert().orElseThrow().culprit());
+        assertEquals(
+                "shop/batch", agent.asking("batch", "limits.cpu").orElseThrow().culprit());
     }
 
     private Judgement judgeModel(String load, Predicate<Run> which) throws IOException {

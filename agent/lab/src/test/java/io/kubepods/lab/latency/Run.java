@@ -99,6 +99,20 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
         return line.path("request_millis").asLong(10);
     }
 
+    /** Returns 0 unless the neighbour is a server. */
+    long servingRequestMillis() {
+        return line.path("serving_request_millis").asLong(0);
+    }
+
+    /** The seconds of the slowest burst of a neighbour that is a server; otherwise 0. */
+    double neighbourLatency() {
+        return line.path("neighbour_latencies")
+                .valueStream()
+                .mapToDouble(JsonNode::asDouble)
+                .max()
+                .orElse(0);
+    }
+
     long neighbourMillis() {
         return line.path("neighbour_busy_ms").asLong(0);
     }
@@ -108,6 +122,7 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
         String resources = hasNeighbour()
                 ? (quotaMicros > 0 ? "limit " + limitMillis() + "m, " : "") + "request " + requestMillis()
                         + "m, neighbour " + neighbourMillis() + " ms"
+                        + (servingRequestMillis() > 0 ? " as a server" : "")
                 : limitMillis() + "m";
         return setup.with(resources) + " on " + setup.cpus + " CPUs";
     }

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,5 +29,30 @@ class NeighboursLiveTest {
                 .toList();
         assertEquals(1, alerts.size(), alerts::toString);
         assertTrue(alerts.get(0).contains("culprit=\"lab/encoder\""), alerts::toString);
+        printLatencies(lab);
+    }
+
+    /** Leaves out the minute of the rollout. */
+    private static void printLatencies(NodeLab lab) throws IOException {
+        long fixed = Long.parseLong(lab.text("fixed").strip());
+        printLatencies(lab, "before the fix", time -> time > fixed - 300 && time < fixed);
+        printLatencies(lab, "after the fix", time -> time > fixed + 60);
+    }
+
+    private static void printLatencies(NodeLab lab, String when, LongPredicate counts) throws IOException {
+        double[] seconds = lab.text("latencies")
+                .lines()
+                .map(line -> line.split(" ", -1))
+                .filter(words -> counts.test(Long.parseLong(words[0])))
+                .mapToDouble(words -> Double.parseDouble(words[1]))
+                .sorted()
+                .toArray();
+        System.out.printf(
+                Locale.ROOT,
+                "%s: median %.2f s, 90th percentile %.2f s, %d requests%n",
+                when,
+                seconds[seconds.length / 2],
+                seconds[9 * seconds.length / 10],
+                seconds.length);
     }
 }

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** With the demo, a firing alert has the same value to set as the dashboard's "Open alerts" and the pod's page. */
 class PrometheusDemoValuesLiveTest {
-    private static final Pattern VALUE = Pattern.compile("((?:limits|requests)\\.\\w+)(?::| to) (\\d+(?:m|Mi))");
+    private static final Pattern VALUE = Pattern.compile("((?:limits|requests)\\.\\w+) to (\\d+(?:m|Mi))");
 
     @Test
     void allPlacesAgree(@TempDir Path directory) throws Exception {

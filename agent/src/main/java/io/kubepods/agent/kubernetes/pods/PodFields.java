@@ -57,6 +57,7 @@ final class PodFields {
             .with(IMAGE, "image")
             .with(RESOURCES, "resources")
             .with(object().with(object(), "postStart"), "lifecycle")
+            .with(list(object(), 0), "ports")
             .with(PROBE, "livenessProbe", "startupProbe", "readinessProbe")
             .with(list(object().with(WORD, "resourceName", "restartPolicy"), FEW), "resizePolicy")
             .with(RuntimeSettingsReader.ENV, "env")

@@ -93,7 +93,13 @@ public final class PodReader {
                 spec.isTooLarge() ? StorageSpec.NONE : StorageSpecReader.read(pod.path("spec")),
                 accepted(metadata),
                 select(metadata.path("annotations"), THRESHOLDS),
-                COMPLETING.contains(text(pod.path("spec"), "restartPolicy"))));
+                COMPLETING.contains(text(pod.path("spec"), "restartPolicy")),
+                hasClients(pod.path("spec"))));
+    }
+
+    private static boolean hasClients(JsonNode spec) {
+        return elements(spec, "initContainers", "containers").stream()
+                .anyMatch(each -> !each.path("ports").isEmpty() || each.has("readinessProbe"));
     }
 
     /** @param metadata of a pod, or of a workload's template */

@@ -4,6 +4,7 @@ import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.BlameWords;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Facts;
@@ -30,9 +31,13 @@ public final class CpuContention implements Check {
     /** An idle container has no share of waiting. */
     private static final double IDLE_CORES = 0.001;
 
-    /** From 15 on, it has waited for a quarter of the time. A delay alone opens only the alert of the node, because most pods of a busy node have one. */
+    /** Severity 15 means a wait for a quarter of the time. A delay alone is not enough, because most pods of a busy node have one. */
     public static final Trigger TRIGGER =
             Trigger.after(Alert.CPU_CONTENTION, 14).fromSeverity(15);
+
+    /** For any wait, if the node's {@link Blame} asks the waiting pods to act. The request to set is known after ten minutes. */
+    public static final Trigger WHEN_ASKED =
+            Trigger.after(Alert.CPU_CONTENTION, 10).fromSeverity(TRIGGER.leastSeverity());
 
     @Override
     public Kind kind() {
@@ -42,7 +47,7 @@ public final class CpuContention implements Check {
                         "Other work on the node delayed the container by 200 ms in 3 of the last 15 minutes, or it waited for CPUs in a quarter of the last minute."
                                 + " The threshold of 200 ms is 4/3 of `--throttle.delay-threshold`. Delays of a Job, and those in a container's first five minutes, do not count."
                                 + " Neither does throttling. If steal time explains the wait, that is reported instead.",
-                        "Raise `requests.cpu`, which decides its share of a busy node, or limit the pods that use more than they request.",
+                        "Raise `requests.cpu`, which decides its share of a busy node. If another workload has `cpu_hog`, its limit helps too.",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE)
                 .alerts(TRIGGER, Trigger.after(Alert.NODE_CPU_CONTENTION, 8).fromSeverity(TRIGGER.leastSeverity()));
@@ -73,7 +78,7 @@ public final class CpuContention implements Check {
         }
         return Result.of(Problem.titled("waited " + percent(share) + " of the time for CPUs that others used")
                 .severity(60 * share)
-                .evidence(facts.end() == null ? BusyNeighbours.onAverage(facts.neighbours()) : "")
+                .evidence(BlameWords.users(facts.node().cpuBlame(), facts.pod()))
                 .fix(Raise.request(Resource.CPU))
                 .lacks(Problem.CPU));
     }
@@ -89,7 +94,7 @@ public final class CpuContention implements Check {
                 .course(waitsMuch ? Course.UNKNOWN : new Course(recurring.lasted(), null, false, recurring.quietFor()))
                 .evidence(recurring.evidence())
                 .evidence(waitsMuch ? "It waited " + percent(share) + " of the last minute for CPUs." : "")
-                .evidence(BusyNeighbours.inShortages(facts.neighbours()))
+                .evidence(BlameWords.users(facts.node().cpuBlame(), facts.pod()))
                 .fix(Raise.request(Resource.CPU))
                 .lacks(Problem.CPU);
     }

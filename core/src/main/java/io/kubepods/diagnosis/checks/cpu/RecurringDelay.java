@@ -38,9 +38,7 @@ final class RecurringDelay {
     /** No client waits for a Job's single steps, unless the Job says so with a threshold. */
     static boolean isJob(Facts facts) {
         Pod pod = facts.pod();
-        return pod != null
-                && pod.workload().runsToCompletion()
-                && !facts.thresholds().isOwnDelay();
+        return pod != null && pod.isBatch() && !facts.thresholds().isOwnDelay();
     }
 
     /** After a node's boot, the agent has not seen that a container is new. */

@@ -18,7 +18,7 @@ import java.util.Set;
 
 public final class Throttled implements Check {
 
-    static final String ID = "throttled";
+    public static final String ID = "throttled";
 
     private static final double OFTEN = 0.05;
 

@@ -38,7 +38,7 @@ final class ShortageEvidence {
         if (suspects.isEmpty() || victim == null) {
             return problem;
         }
-        if (!suspects.get(0).equals(victim)) {
+        if (!suspects.get(0).includes(victim.name())) {
             return problem.suspicion("Others caused the shortage.")
                     .fix("Limit or reserve the memory of " + suspects.get(0).name() + "."
                             + (victim.aboveRequest() > 0
@@ -46,7 +46,7 @@ final class ShortageEvidence {
                                     : ""))
                     .fixedBy(Problem.OPERATOR);
         }
-        if (shortage.hasClearSuspect()) {
+        if (shortage.culprit() != null) {
             return problem.suspicion("This pod caused the shortage.")
                     .fix(Raise.request(Resource.MEMORY))
                     .then("Or find out what fills the memory.")

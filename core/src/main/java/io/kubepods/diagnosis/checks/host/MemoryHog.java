@@ -4,15 +4,17 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 import static java.util.Objects.requireNonNullElse;
 
+import io.kubepods.diagnosis.Blame;
+import io.kubepods.diagnosis.BlameWords;
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
 import io.kubepods.ends.termination.Shortage;
 import io.kubepods.ends.termination.Termination;
-import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
 import java.util.List;
@@ -38,7 +40,8 @@ public final class MemoryHog implements Check {
         return new Kind(
                         ID,
                         Scope.POD,
-                        "The pod holds at least 50 % more memory than it requests, without page cache. It is the main cause of a memory shortage. Other pods wait for memory now, or were evicted or OOM-killed in the last ten minutes. After an eviction or a kill, the pod is reported even if it has freed the memory.",
+                        "The pod's workload is the main cause of a memory shortage. While other pods wait for memory, it is further above its requests than all others together, without page cache."
+                                + " If they were evicted or OOM-killed in the last ten minutes, the pod holds at least 50 % more than it requests. After an eviction or a kill, the pod is reported even if it has freed the memory.",
                         FIX)
                 .with(Trait.HARMS_NODE);
     }
@@ -56,27 +59,39 @@ public final class MemoryHog implements Check {
                 .filter(end -> end.time().isAfter(facts.time().minus(EndProblems.JUST_NOW)))
                 .filter(end -> !end.podUid().equals(pod.uid()) && isCausedBy(end, pod))
                 .toList();
-        return isFarAbove(held, request, facts.node())
-                ? holds(facts, held, request, caused)
-                : hasFreed(facts, workingSet, request, caused);
+        Blame blame = facts.node().memoryBlame();
+        if (blame != null && blame.blames(pod)) {
+            return Result.of(makesOthersWait(holds(held, request, caused), blame));
+        }
+        if (!isFarAbove(held, request, facts.node())) {
+            return hasFreed(facts, workingSet, request, caused);
+        }
+        return caused.isEmpty() ? Result.FINE : Result.of(holds(held, request, caused));
     }
 
-    private static Result holds(Facts facts, long held, long request, List<Termination> caused) {
-        List<String> waiting = waiting(facts, held - request);
-        if (waiting.isEmpty() && caused.isEmpty()) {
-            return Result.FINE;
-        }
-        return Result.of(Problem.titled("holds far more memory than it requests, and other pods lack it")
+    private static Problem.Builder holds(long held, long request, List<Termination> caused) {
+        return Problem.titled("holds far more memory than it requests, and other pods lack it")
                 .severity(caused.isEmpty() ? 20 : 30)
                 .evidence("It holds " + withRequest(held, request))
-                .evidence(waiting.isEmpty() ? "" : "Short of memory: " + Victims.listed(waiting) + ".")
                 .evidence(victims(caused))
-                .fix(FIX));
+                .fix(FIX);
+    }
+
+    private static Problem.Builder makesOthersWait(Problem.Builder problem, Blame blame) {
+        problem.evidence("Short of memory: " + BlameWords.waiting(blame) + ".");
+        List<Edit> edits = blame.edits();
+        return edits.isEmpty()
+                ? problem
+                : problem.fix(
+                        FixWords.requestForCulprit(edits.get(0).to() + " for its container "
+                                + edits.get(0).container()),
+                        edits);
     }
 
     private static Result hasFreed(Facts facts, long workingSet, long request, List<Termination> caused) {
         long peak = caused.stream()
-                .mapToLong(end -> mainSuspect(end).workingSetBytes())
+                .mapToLong(end ->
+                        mainSuspect(end).workingSetBytes() / mainSuspect(end).replicas())
                 .max()
                 .orElse(0);
         // If its working set is still as high, most of that is page cache.
@@ -111,29 +126,9 @@ public final class MemoryHog implements Check {
         return requireNonNullElse(node.podsLimitBytes(), requireNonNullElse(node.totalBytes(), 0L));
     }
 
-    /** Returns no victims unless the pod is further above its request than half of the others together. */
-    private static List<String> waiting(Facts facts, long excess) {
-        long ofOthers = facts.neighbours().stream()
-                .mapToLong(pod -> Math.max(0, requireNonNullElse(pod.workingSetBytes(), 0L) - pod.requestBytes()))
-                .sum();
-        boolean isAboveServices = facts.node().services().stream().allMatch(each -> each.workingSetBytes() < excess);
-        return facts.neighbours().stream()
-                .filter(pod -> excess > ofOthers / 2)
-                .filter(pod -> pod.running().stream().anyMatch(each -> lacksMemory(each, facts, isAboveServices)))
-                .map(Facts.Neighbour::pod)
-                .toList();
-    }
-
-    private static boolean lacksMemory(Measurements other, Facts facts, boolean isAboveServices) {
-        return NodeMemoryShort.isProven(other, facts.node())
-                && (isAboveServices || NodeMemoryShort.isAtLimitOfPods(other));
-    }
-
     private static boolean isCausedBy(Termination end, Pod pod) {
-        Shortage shortage = Objects.requireNonNull(end.shortage());
-        return !shortage.suspects().isEmpty()
-                && shortage.hasClearSuspect()
-                && mainSuspect(end).name().equals(pod.namespace() + "/" + pod.name());
+        Shortage.Use culprit = Objects.requireNonNull(end.shortage()).culprit();
+        return culprit != null && culprit.includes(pod.namespace() + "/" + pod.name());
     }
 
     private static Shortage.Use mainSuspect(Termination end) {

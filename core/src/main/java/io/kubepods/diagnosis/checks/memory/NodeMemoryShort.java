@@ -4,6 +4,7 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.BlameWords;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
@@ -16,21 +17,18 @@ import io.kubepods.diagnosis.checks.host.DiskHog;
 import io.kubepods.diagnosis.checks.host.MemoryHog;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.Reclaim;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 public final class NodeMemoryShort implements Check {
+    public static final String ID = "node_memory_short";
+
     private static final double MUCH_WAITING = 0.1;
     public static final double LITTLE_AVAILABLE = 0.1;
-    private static final long MIN_HOLDER_BYTES = 32 << 20;
-    private static final int MAX_HOLDERS = 3;
 
     @Override
     public Kind kind() {
         return new Kind(
-                        "node_memory_short",
+                        ID,
                         Scope.RUNNING_CONTAINER,
                         "The container waits 10 % of the time for memory, or rereads its files, although it is not at a limit of its own or of its pod."
                                 + " The machine is full, or all pods together have reached their limit.",
@@ -81,7 +79,7 @@ public final class NodeMemoryShort implements Check {
     }
 
     /** True if the container suffers, and the node is certainly the cause. */
-    public static boolean isProven(Measurements measured, Facts.Node node) {
+    private static boolean isProven(Measurements measured, Facts.Node node) {
         MemoryShortage shortage = MemoryShortage.of(measured);
         return shortage != null
                 && suffers(shortage)
@@ -89,7 +87,7 @@ public final class NodeMemoryShort implements Check {
                 && (isAtLimitOfPods(measured) || shortage.reclaimedBytes() > 0 || isFull(node));
     }
 
-    public static boolean isAtLimitOfPods(Measurements measured) {
+    private static boolean isAtLimitOfPods(Measurements measured) {
         MemoryShortage shortage = MemoryShortage.of(measured);
         return shortage != null && shortage.isOften(shortage.reclaim().hits().slices());
     }
@@ -107,8 +105,7 @@ public final class NodeMemoryShort implements Check {
                 .evidence(shortage.cost())
                 .evidence(ownUse(reclaim.amounts()))
                 .evidence(isAtLimitOfPods ? limitOfPods(facts.node()) : available(facts.node()))
-                .evidence(pods(facts.neighbours()))
-                .evidence(isAtLimitOfPods ? "" : services(facts.node()))
+                .evidence(BlameWords.users(facts.node().memoryBlame(), facts.pod()))
                 .suspicion(
                         isProven
                                 ? null
@@ -139,34 +136,5 @@ public final class NodeMemoryShort implements Check {
                 ? ""
                 : "The node has " + bytes(node.availableBytes()) + " of " + bytes(node.totalBytes())
                         + " available, page cache included.";
-    }
-
-    private static String pods(List<Facts.Neighbour> all) {
-        List<String> holders = all.stream()
-                .filter(each -> excess(each) >= MIN_HOLDER_BYTES)
-                .sorted(Comparator.comparingLong(NodeMemoryShort::excess).reversed())
-                .limit(MAX_HOLDERS)
-                .map(each -> each.pod() + " uses " + bytes(each.workingSetBytes()) + " and requests "
-                        + request(each.requestBytes()))
-                .toList();
-        return holders.isEmpty() ? "" : "Furthest above their requests: " + String.join("; ", holders) + ".";
-    }
-
-    private static long excess(Facts.Neighbour pod) {
-        return Objects.requireNonNullElse(pod.workingSetBytes(), 0L) - pod.requestBytes();
-    }
-
-    private static String request(long bytes) {
-        return bytes == 0 ? "none" : limit(bytes);
-    }
-
-    private static String services(Facts.Node node) {
-        List<String> holders = node.services().stream()
-                .filter(each -> each.workingSetBytes() >= MIN_HOLDER_BYTES)
-                .sorted(Comparator.comparingLong(Facts.Service::workingSetBytes).reversed())
-                .limit(MAX_HOLDERS)
-                .map(each -> each.cgroup() + " uses " + bytes(each.workingSetBytes()))
-                .toList();
-        return holders.isEmpty() ? "" : "The largest system services: " + String.join("; ", holders) + ".";
     }
 }

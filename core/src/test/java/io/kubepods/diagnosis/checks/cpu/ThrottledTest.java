@@ -1,10 +1,13 @@
 package io.kubepods.diagnosis.checks.cpu;
 
 import io.kubepods.diagnosis.FactsText;
+import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.StorageSpec;
 import io.kubepods.model.kubelet.Workload;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,7 +99,18 @@ class ThrottledTest {
                 new Pod.Container("app", true, "", "", "", FactsText.NOW.minusSeconds(60L * ageMinutes), 0);
         Pod.Info info = new Pod.Info(
                 "", "", false, null, PodResources.NONE, PodSpec.NONE, false, new Workload(kind, "web"), Map.of());
-        Pod pod = new Pod("uid", "shop", "web", Map.of("id", status), info);
+        Pod pod = new Pod(
+                "uid",
+                "shop",
+                "web",
+                Map.of("id", status),
+                info,
+                Lifecycle.UNKNOWN,
+                StorageSpec.NONE,
+                List.of(),
+                Map.of(),
+                kind.endsWith("Job"),
+                false);
         String facts = "cpu.own.limitCores=0.2, cpu.own.share=" + share + ", " + delay.replace("~", "cpu.own.delay.");
         FactsText.assertVerdict(verdict, FactsText.verdict(new Throttled(), pod, facts));
     }

@@ -10,15 +10,7 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
-import io.kubepods.model.kubelet.ContainerExit;
-import io.kubepods.model.kubelet.Pod;
-import io.kubepods.model.kubelet.PodResources;
-import io.kubepods.model.kubelet.PodText;
-import io.kubepods.model.kubelet.Workload;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,23 +46,6 @@ class HostChecksTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            app cpu=100m | cpu.cores=1.8, other.cpu.contention=0.6 | 20 …uses 1800m and requests 100m. Waiting for CPUs: shop/db…requests.cpu…
-            app          | cpu.cores=1.8, other.cpu.contention=0.6 | 20 …requests none…
-            app cpu=100m | cpu.cores=1.8, other.cpu.contention=0.1 | fine
-            app cpu=1    | cpu.cores=1.8, other.cpu.contention=0.6 | fine
-            app cpu=20m  | cpu.cores=0.2, other.cpu.contention=0.6 | fine
-            app cpu=100m | cpu.cores=1, other.cpu.contention=0.5, neighbours.0.cores=1 | fine
-            app cpu=100m | cpu.cores=1, other.cpu.contention=0.6, host.steal.usedCores=16, host.steal.cpus=16 | fine
-            app cpu=100m | cpu.cores=0.5, other.cpu.contention=0.6, other.host.steal.stolenCores=1.4, other.host.steal.usedCores=0.6, other.host.steal.cpus=2 | fine
-            """)
-    void cpuHog(String spec, String facts, String verdict) {
-        Pod.Container old = new Pod.Container("app", true, "", "", "", FactsText.NOW.minusSeconds(600), 0);
-        assertVerdict(verdict, verdict(new CpuHog(), spec, Map.of("id", old), paths(facts)));
-        assertVerdict("fine", verdict(new CpuHog(), spec, paths(facts))); // too new to be in the status
-    }
-
-    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
@@ -102,64 +77,21 @@ class HostChecksTest {
         assertEquals(isSlow, ProbeFailed.slowness(List.of(problem)).isPresent());
     }
 
-    @ParameterizedTest
-    @CsvSource({"30, false", "90, true"})
-    void aPodThatStartsIsNoCpuHog(int seconds, boolean isHog) {
-        Instant start = FactsText.NOW.minusSeconds(seconds);
-        Pod.Info info = new Pod.Info(
-                "", "", false, null, PodResources.NONE, PodText.pod("app"), false, Workload.NONE, Map.of());
-        Pod pod = new Pod(
-                "uid", "shop", "cart", Map.of("id", new Pod.Container("app", true, "", "", "", start, 0)), info);
-        String verdict = verdict(new CpuHog(), pod, paths("cpu.cores=1.8, other.cpu.contention=0.6"));
-        assertEquals(isHog, !verdict.equals("fine"), verdict);
-    }
-
-    /** The status still shows the end of the last instance, so the new one has its id as its name. */
-    @Test
-    void aRestartThatTheStatusDoesNotShowYetIsNoCpuHog() {
-        ContainerExit exit = new ContainerExit(ContainerExit.SIGKILL, "Error", FactsText.NOW.minusSeconds(8), null);
-        Pod.Container ended = new Pod.Container("app", true, "", "", "", FactsText.NOW.minusSeconds(600), 0, exit);
-        String facts = "running.1.container=c097718e676f, running.1.cpu.cores=1.8, other.cpu.contention=0.6";
-        assertVerdict("fine", verdict(new CpuHog(), "app", Map.of("id", ended), paths(facts)));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"30, 600, fine", "600, 30, 20 uses far more CPU…"})
-    void eachContainerHasItsOwnFirstMinute(int busySeconds, int idleSeconds, String verdict) {
-        Map<String, Pod.Container> status = Map.of(
-                "busy", new Pod.Container("app", true, "", "", "", FactsText.NOW.minusSeconds(busySeconds), 0),
-                "idle", new Pod.Container("proxy", true, "", "", "", FactsText.NOW.minusSeconds(idleSeconds), 0));
-        String facts = "cpu.cores=1.8, running.1.container=proxy, running.1.cpu.cores=0.01, other.cpu.contention=0.6";
-        assertVerdict(verdict, verdict(new CpuHog(), "app", status, paths(facts)));
-    }
-
-    /** WAITS and EVICTED stand for what has happened to shop/db. */
+    /** EVICTED stands for what has happened to shop/db. BlameTest has the pods that wait. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            app mem=100Mi | WAITS   | 20 …holds 600Mi and requests 100Mi. Short of memory: shop/db. Raise its requests.memory…
             app mem=100Mi | EVICTED | 30 …Evicted or OOM-killed: shop/db…
             app mem=100Mi | ''      | fine
-            app mem=500Mi | WAITS   | fine
             app mem=500Mi | EVICTED, node.shortages.0.shortage.suspects.0.workingSetBytes=2000Mi | 30 took…reached 1.95Gi. Now it has 600Mi…shop/db…
             app mem=1900Mi | EVICTED, node.shortages.0.shortage.suspects.0.workingSetBytes=2000Mi | fine
             app mem=100Mi | EVICTED, node.shortages.0.shortage.suspects.0.workingSetBytes=620Mi, podCgroup.activeFileBytes=480Mi | fine
-            app mem=100Mi | WAITS, podCgroup.activeFileBytes=480Mi | fine
-            app mem=100Mi | WAITS, neighbours.1.workingSetBytes=1200Mi, neighbours.1.requestBytes=0 | fine
-            app mem=100Mi | WAITS, node.services.0.workingSetBytes=900Mi | fine
-            app mem=100Mi | WAITS, node.podsLimitBytes=64000Mi | fine
-            app mem=100Mi | WAITS, other.memory.reclaim.hits.own=100 | fine
             app mem=100Mi | EVICTED, node.shortages.0.time=700 | fine
             app mem=100Mi | EVICTED, node.shortages.0.shortage.suspects.0.name=ml/job | fine
             """)
     void memoryHog(String spec, String facts, String verdict) {
         String all = facts.replace(
-                        "WAITS",
-                        "other.memory.waiting=0.6, other.memory.reclaim.hits.own=0, other.memory.reclaim.hits.pod=0,"
-                                + " other.memory.reclaim.hits.high=0, other.memory.reclaim.hits.inner=0,"
-                                + " other.memory.reclaim.rates.seconds=60, other.memory.reclaim.rates.reclaimedBytes=50Mi")
-                .replace(
-                        "EVICTED",
-                        "node.shortages.0.namespace=shop, node.shortages.0.pod=db, node.shortages.0.shortage.suspects.0.name=shop/cart");
+                "EVICTED",
+                "node.shortages.0.namespace=shop, node.shortages.0.pod=db, node.shortages.0.shortage.suspects.0.name=shop/cart");
         assertVerdict(verdict, verdict(new MemoryHog(), spec, paths("podCgroup.workingSetBytes=600Mi, " + all)));
     }
 

@@ -33,22 +33,4 @@ class NodeMemoryShortTest {
     void verdicts(String facts, String expected) {
         assertVerdict(expected, verdict(new NodeMemoryShort(), facts(FAR_FROM_LIMIT + facts)));
     }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            slices=3   | …Furthest above their requests: ml/hog uses 900Mi and requests none. The largest system services: /backup uses 500Mi. Free…
-            slices=900 | …all pods may use 2Gi. Furthest above their requests: ml/hog uses 900Mi and requests none. Free…
-            """)
-    void namesWhoHoldsTheMemory(String hits, String expected) {
-        String node = """
-                node.podsLimitBytes=2048Mi
-                neighbours.0.pod=data/db neighbours.0.workingSetBytes=1000Mi neighbours.0.requestBytes=1024Mi
-                neighbours.1.pod=ml/hog neighbours.1.workingSetBytes=900Mi neighbours.1.requestBytes=0
-                node.services.0.cgroup=/cron node.services.0.workingSetBytes=2Mi
-                node.services.1.cgroup=/backup node.services.1.workingSetBytes=500Mi
-                """.replace('\n', ' ');
-        assertVerdict(
-                expected,
-                verdict(new NodeMemoryShort(), facts(FAR_FROM_LIMIT + node + "waiting=0.6 reclaimed=90Mi " + hits)));
-    }
 }

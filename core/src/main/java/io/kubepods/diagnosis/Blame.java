@@ -1,0 +1,195 @@
+package io.kubepods.diagnosis;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kubepods.diagnosis.checks.cpu.Throttled;
+import io.kubepods.diagnosis.checks.host.CpuHog;
+import io.kubepods.diagnosis.checks.host.MemoryHog;
+import io.kubepods.measure.Thresholds;
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.Consumption;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.Resources;
+import io.kubepods.sizing.CulpritValues;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who makes the pods of a node wait for one resource, and who should act. Checks, pages and alerts all read this one answer.
+ *
+ * <p>A request protects a pod, and a limit slows one down. So only work that can wait is told to set a CPU limit. Otherwise the waiting pods raise
+ * their requests.
+ *
+ * @param culprit null unless one suspect clearly leads, and can be told to change
+ * @param suspects the furthest above its requests first
+ * @param waiting without the culprit's own pods
+ * @param isRollout true if the starts of servers and workers explain the waits, which then end by themselves
+ */
+public record Blame(
+        Resource resource,
+        @Nullable Suspect culprit,
+        List<Suspect> suspects,
+        List<Waiting> waiting,
+        boolean isRollout) {
+    /** A culprit's use above its requests is at least this share of all use. */
+    private static final double MIN_SHARE = 0.1;
+
+    /** A system service has no request, so all of its use is an excess. */
+    private static final double MIN_SHARE_OF_SERVICE = 0.25;
+
+    private static final double MIN_EXCESS_MILLIS = 250;
+    private static final double MIN_EXCESS_BYTES = 32 << 20;
+
+    /** The culprit of an alert stays so while it has this share of the worst excess, because a new culprit is a new alert. */
+    private static final double MIN_SHARE_OF_WORST = 0.5;
+
+    /** A suspect is still starting while this share of its use is from its first minutes. */
+    private static final double SHARE_OF_START = 2.0 / 3;
+
+    /** A limit on one of these slows down the start of every pod. k3s, RKE2 and k0s run both in one service, and Talos in podruntime. */
+    private static final Pattern RUNTIME_OR_KUBELET =
+            Pattern.compile("containerd|crio|docker|kubelet|k3s|rke2|k0s|podruntime");
+
+    /** The names are values of the label {@code cause}. */
+    public enum Cause {
+        WORKLOAD,
+        SYSTEM_SERVICE,
+        CONTAINER_RUNTIME,
+        LOW_REQUESTS,
+        NODE_FULL;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** @param canRaiseRequest true if it requests less than it needs, and a higher request fits the node */
+    public record Waiting(Pod pod, boolean canRaiseRequest) {}
+
+    public static Blame none(Resource resource) {
+        return new Blame(resource, null, List.of(), List.of(), false);
+    }
+
+    /** @param isInAlert true for the culprit of an alert that is open or pending */
+    public static Blame of(
+            Resource resource, List<Consumption> uses, List<Waiting> waiting, Predicate<Suspect> isInAlert) {
+        List<Suspect> suspects = Suspect.rank(uses, resource);
+        Suspect leader = leader(suspects, isInAlert);
+        Suspect culprit = leader != null
+                        && (resource == Resource.MEMORY
+                                || canWait(leader.largest().pod()))
+                ? leader
+                : null;
+        List<Waiting> others = waiting.stream()
+                .filter(each -> culprit == null || !culprit.includes(each.pod))
+                .toList();
+        double ofStarts = suspects.stream()
+                .filter(Blame::isStarting)
+                .mapToDouble(Suspect::excess)
+                .sum();
+        boolean isRollout = culprit != null ? isStarting(culprit) : ofStarts > MIN_SHARE * total(suspects);
+        return new Blame(resource, others.isEmpty() ? null : culprit, suspects, others, isRollout);
+    }
+
+    /** The leader's excess is larger than that of all others together. Small system services are the node's normal load, and do not count. */
+    private static @Nullable Suspect leader(List<Suspect> suspects, Predicate<Suspect> isInAlert) {
+        double total = total(suspects);
+        double excess = suspects.stream()
+                .filter(each -> each.largest().pod() != null || isLarge(each, total))
+                .mapToDouble(Suspect::excess)
+                .sum();
+        List<Suspect> large =
+                suspects.stream().filter(each -> isLarge(each, total)).toList();
+        return large.stream()
+                .filter(each -> isInAlert.test(each)
+                        && each.excess() >= MIN_SHARE_OF_WORST * suspects.get(0).excess())
+                .findFirst()
+                .or(() -> large.stream()
+                        .filter(each -> each.excess() > excess / 2)
+                        .findFirst())
+                .orElse(null);
+    }
+
+    private static boolean isLarge(Suspect suspect, double total) {
+        double share = suspect.largest().pod() == null ? MIN_SHARE_OF_SERVICE : MIN_SHARE;
+        double least = suspect.resource() == Resource.CPU ? MIN_EXCESS_MILLIS : MIN_EXCESS_BYTES;
+        return suspect.excess() > Math.max(least, share * total);
+    }
+
+    private static double total(List<Suspect> suspects) {
+        return suspects.stream().mapToDouble(Suspect::used).sum();
+    }
+
+    private static boolean isStarting(Suspect suspect) {
+        return suspect.usedForStarts() > SHARE_OF_START * suspect.used();
+    }
+
+    /**
+     * A pod without a port and a readiness probe probably has no client. In doubt, it is a server, like a part of the node.
+     *
+     * @param pod null for a system service
+     */
+    private static boolean canWait(@Nullable Pod pod) {
+        if (pod == null || acceptsThrottling(pod)) {
+            return true;
+        }
+        boolean isOfNode = pod.info().isStatic() || pod.workload().kind().equals("DaemonSet");
+        return !Thresholds.DEFAULT.of(pod).isOwnDelay()
+                && (pod.isBatch() || (pod.info().spec().isKnown() && !pod.hasClients() && !isOfNode));
+    }
+
+    private static boolean acceptsThrottling(Pod pod) {
+        return Acceptance.isAccepted(Throttled.ID, pod.accepted());
+    }
+
+    public Cause cause() {
+        Pod pod = culprit == null ? null : culprit.largest().pod();
+        if (culprit != null && pod == null) {
+            return RUNTIME_OR_KUBELET.matcher(culprit.name()).find() ? Cause.CONTAINER_RUNTIME : Cause.SYSTEM_SERVICE;
+        }
+        if (pod != null
+                && !Acceptance.isAccepted(resource == Resource.CPU ? CpuHog.ID : MemoryHog.ID, pod.accepted())) {
+            return Cause.WORKLOAD;
+        }
+        return waiting.stream().anyMatch(Waiting::canRaiseRequest) ? Cause.LOW_REQUESTS : Cause.NODE_FULL;
+    }
+
+    /** True if the waiting workloads should hear of their waits: there is no culprit, or its limit has not ended them. */
+    public boolean asksWaitingPods() {
+        Cause cause = cause();
+        if (cause != Cause.WORKLOAD || resource == Resource.MEMORY) {
+            return cause == Cause.LOW_REQUESTS && !isRollout;
+        }
+        Consumption largest = requireNonNull(culprit).largest();
+        return !isRollout
+                && resource.limit(resourcesOf(largest)) > 0
+                && acceptsThrottling(requireNonNull(largest.pod()));
+    }
+
+    public boolean blames(@Nullable Pod pod) {
+        return pod != null && culprit != null && culprit.includes(pod);
+    }
+
+    /** The edits for the culprit's largest container, the main one first. Empty if there is no such container, or it has these values. */
+    public List<Edit> edits() {
+        Consumption largest = culprit == null ? null : culprit.largest();
+        Pod pod = largest == null ? null : largest.pod();
+        if (largest == null || pod == null || pod.isEphemeral(largest.name())) {
+            return List.of();
+        }
+        return CulpritValues.of(resource, resourcesOf(largest), Math.round(largest.amount())).stream()
+                .map(each -> Edit.setting(largest.name(), each.name(), each))
+                .toList();
+    }
+
+    public static Resources resourcesOf(Consumption container) {
+        return requireNonNull(container.pod())
+                .info()
+                .spec()
+                .container(container.name())
+                .resources();
+    }
+}

@@ -1,0 +1,117 @@
+package io.kubepods.diagnosis;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.Consumption;
+import io.kubepods.model.kubelet.Owner;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodResources;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An owner or a system service, with what it has used while pods waited. Amounts are millicores or bytes.
+ *
+ * @param parts at least one
+ */
+public record Suspect(Resource resource, List<Consumption> parts) {
+    /** A batch workload is named if each other one beside it has used less than this share of its amount. */
+    private static final double MINOR_SHARE = 0.25;
+
+    /** Returns the furthest above its requests first. */
+    static List<Suspect> rank(List<Consumption> uses, Resource resource) {
+        return uses.stream()
+                .collect(Collectors.groupingBy(
+                        each -> group(each.pod(), each.name()), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(parts -> new Suspect(resource, parts))
+                .sorted(Comparator.comparingDouble(Suspect::excess).reversed().thenComparing(Suspect::name))
+                .toList();
+    }
+
+    /** Each run of batch work may have an owner of its own, so batch pods count together by namespace and container. */
+    private static Object group(@Nullable Pod pod, String name) {
+        if (pod == null) {
+            return name;
+        }
+        return pod.isBatch() ? List.of(pod.namespace(), name) : Owner.of(pod);
+    }
+
+    /** The container or service that has used the most. */
+    public Consumption largest() {
+        return Collections.max(parts, Comparator.comparingDouble(Suspect::used));
+    }
+
+    /** Returns null for a service. */
+    public @Nullable Owner owner() {
+        Consumption largest = largest();
+        Pod pod = largest.pod();
+        if (pod == null) {
+            return null;
+        }
+        boolean areSeveral = parts.stream()
+                .anyMatch(each -> each.amount() > MINOR_SHARE * largest.amount()
+                        && !requireNonNull(each.pod()).workload().equals(pod.workload()));
+        return areSeveral ? Owner.ofBatchPods(pod.namespace()) : Owner.of(pod);
+    }
+
+    /** NAMESPACE/WORKLOAD, or the path of the service's cgroup. */
+    public String name() {
+        Owner owner = owner();
+        return owner == null ? largest().name() : owner.path();
+    }
+
+    public boolean includes(Pod pod) {
+        Consumption any = parts.get(0);
+        return group(pod, any.name()).equals(group(any.pod(), any.name()))
+                && (!pod.isBatch()
+                        || pod.info()
+                                .spec()
+                                .allContainers()
+                                .anyMatch(each -> each.name().equals(any.name())));
+    }
+
+    double used() {
+        return parts.stream().mapToDouble(Suspect::used).sum();
+    }
+
+    /** Most programs are busy while they start. For batch work, that time may be its whole run. */
+    double usedForStarts() {
+        return parts.stream()
+                .filter(each ->
+                        each.isStart() && each.pod() != null && !each.pod().isBatch())
+                .mapToDouble(Suspect::used)
+                .sum();
+    }
+
+    private static double used(Consumption use) {
+        return use.presence() * use.amount();
+    }
+
+    /** The containers of a pod share its request. */
+    double requested() {
+        Map<String, Double> requests = new HashMap<>();
+        Map<List<String>, Double> presences = new HashMap<>();
+        for (Consumption each : parts) {
+            Pod pod = each.pod();
+            if (pod != null) {
+                double presence = presences.merge(List.of(pod.uid(), each.name()), each.presence(), Double::sum);
+                long request = resource.in(PodResources.of(pod.info().spec()).requests());
+                requests.merge(pod.uid(), presence * Math.max(0, request), Math::max);
+            }
+        }
+        return requests.values().stream().mapToDouble(each -> each).sum();
+    }
+
+    double excess() {
+        return Math.max(0, used() - requested());
+    }
+}
