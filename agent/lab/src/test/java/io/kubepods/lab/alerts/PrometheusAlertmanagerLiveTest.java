@@ -152,7 +152,7 @@ class PrometheusAlertmanagerLiveTest {
                     description.matches(".*\\. (Raise limits.memory|Its memory grows steadily, so look for a leak).*"),
                     description);
             assertTrue(
-                    description.matches(".*(The agent recommends 304Mi for recommender|look for a leak).*"),
+                    description.matches(".*(The agent recommends 384Mi for recommender|look for a leak).*"),
                     description);
             assertTrue(description.endsWith(" Run: kubectl kubepods explain " + POD + " -n shop"), description);
             assertTrue(oom.path("runbook_url").asString().endsWith("/core/PROBLEMS.md#oom_killed"));
