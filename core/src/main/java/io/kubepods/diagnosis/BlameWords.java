@@ -13,7 +13,7 @@ public final class BlameWords {
     private static final double MIN_NAMED_MILLIS = 50;
     private static final double MIN_NAMED_BYTES = 32 << 20;
 
-    /** A workload within its requests is named only if it has used this share of what all have used. */
+    /** A workload within its requests is named only if it has at least this share of the total use. */
     private static final double MIN_SHARE_WITHIN_REQUEST = 0.5;
 
     private BlameWords() {}

@@ -3,7 +3,6 @@ package io.kubepods.agent.alert;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.PlainNode;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.sampler.Reports;
@@ -17,11 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One answer to who makes pods wait, and advice that harms nobody. */
+/** Alerts and checks name the same culprit, and never tell a server to set a limit. */
 class BlameTest extends CrowdedScenario {
     private static final String CULPRIT = "node_cpu_contention workload media/encoder limits.cpu";
-
-    private long serviceMicros;
 
     private List<String> problems(String pod) {
         return node.report(pod).problems().stream().map(Problem::id).toList();
@@ -112,13 +109,7 @@ class BlameTest extends CrowdedScenario {
     @ValueSource(strings = {"containerd", "kubelet", "crio", "k3s"})
     void theRuntimeIsNeverLimited(String name) throws IOException {
         String service = "system.slice/" + name + ".service";
-        TestPod web = server("web-0", 500);
-        node.node.cgroup(service);
-        pass(15, () -> {
-            web.main.run(300, inBurst(600));
-            serviceMicros += inBurst(15_000_000);
-            node.node.write(service, "cpu.stat", PlainNode.cpuStat(serviceMicros, 0, 0, 0));
-        });
+        passBesideBusyService(service);
 
         assertAlerts("node_cpu_contention container_runtime /" + service);
         String sentence =

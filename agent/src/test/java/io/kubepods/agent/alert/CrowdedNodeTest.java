@@ -20,8 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CrowdedNodeTest extends CrowdedScenario {
     private static final String SERVICE = "system.slice/backup.service";
 
-    private long serviceMicros;
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void twoPodsOfAWorkloadCountTogetherUntilTheirFix(boolean isRollout) throws IOException {
@@ -106,13 +104,7 @@ class CrowdedNodeTest extends CrowdedScenario {
 
     @Test
     void aSystemServiceCanBeTheCulprit() throws IOException {
-        TestPod web = server("web-0", 500);
-        node.node.cgroup(SERVICE);
-        pass(15, () -> {
-            web.main.run(300, inBurst(600));
-            serviceMicros += inBurst(15_000_000);
-            node.node.write(SERVICE, "cpu.stat", PlainNode.cpuStat(serviceMicros, 0, 0, 0));
-        });
+        passBesideBusyService(SERVICE);
 
         assertAlerts("node_cpu_contention system_service /" + SERVICE);
     }

@@ -2,6 +2,7 @@ package io.kubepods.agent.alert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
 import java.util.function.IntSupplier;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** A node with 16 CPUs whose pods wait for each other. A burst fills the node for one second in every twenty. */
 abstract class CrowdedScenario extends AlertScenario {
+    private long serviceMicros;
+
     @BeforeEach
     void setSize() {
         node.setSize("16", "64Gi");
@@ -38,6 +41,17 @@ abstract class CrowdedScenario extends AlertScenario {
         node.repeat(60 * minutes, 1, () -> {
             node.addPressure("", "cpu.pressure", nodeWaits.getAsInt());
             second.run();
+        });
+    }
+
+    /** A server waits for the bursts of this system service. */
+    void passBesideBusyService(String service) throws IOException {
+        TestPod web = server("web-0", 500);
+        node.node.cgroup(service);
+        pass(15, () -> {
+            web.main.run(300, inBurst(600));
+            serviceMicros += inBurst(15_000_000);
+            node.node.write(service, "cpu.stat", PlainNode.cpuStat(serviceMicros, 0, 0, 0));
         });
     }
 
