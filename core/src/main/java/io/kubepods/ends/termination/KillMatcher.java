@@ -22,7 +22,7 @@ record KillMatcher(
     private static final Duration LATEST = Duration.ofHours(1);
 
     /**
-     * @param isKnown true for the id of any container of the pod, unlike that of a sandbox
+     * @param isKnown true for the id of a container that keeps its own kills, unlike a sandbox
      * @param wasWatched false if no agent ran at this end. Without the kernel log, its kill then has the time of the next agent's start
      */
     Optional<Termination> inOwnPod(Predicate<String> isKnown, boolean wasWatched) {
