@@ -22,9 +22,9 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("/core/testing/"))
             .importPackages("io.kubepods");
 
-    /** Each may use only those before it. */
-    private static final List<String> STAGES =
-            List.of("model", "linux", "measure", "ends", "sizing", "diagnosis", "alert", "report", "sampler");
+    /** Each may use only those before it. So the sampler knows no advice, problem, alert or report. */
+    private static final List<String> STAGES = List.of(
+            "model", "linux", "measure", "ends", "sampler", "sizing", "diagnosis", "alert", "report", "verdicts");
 
     @Test
     void dataFlowsOneWay() {

@@ -42,14 +42,14 @@ public final class Agent implements AutoCloseable {
 
     private Agent(Config config, Runnable afterTick) throws IOException {
         this.afterTick = afterTick;
-        sources = new Sources(config);
+        sources = open(config);
         try {
             loop = new TickLoop(config.sampleInterval(), this::tick, sources::samplePeriods);
             security = new WebSecurity(
                     config.web().kubernetesAuth() ? sources.api : null,
                     config.web().configFile(),
                     new FileThread("web config file"));
-            sources.sampler.settings().alertOnImpairments(Impairments.of(sources, loop, security));
+            sources.diagnostics.alertOnImpairments(Impairments.of(sources, loop, security));
             agentMetrics = new AgentMetrics(
                     sources.sampler,
                     Version.NUMBER,
@@ -64,16 +64,20 @@ public final class Agent implements AutoCloseable {
         }
     }
 
+    public static Sources open(Config config) throws IOException {
+        return config.demo() ? new DemoSources(config, System::nanoTime) : new Sources(config);
+    }
+
     private Map<String, Route> routes(Config config) {
         MetricSettings settings = config.metrics();
         String metricsPath = config.web().telemetryPath();
         MetricSource nodeMetrics =
-                new NodeMetrics(sources.sampler, settings, !config.web().privateReports());
+                new NodeMetrics(sources.diagnostics, settings, !config.web().privateReports());
         Probes probes = new Probes(loop, sources);
 
         List<Example> examples = config.demo() ? DemoNode.TOUR : List.of();
         Map<String, Route> routes = new HashMap<>(
-                new Routes(sources.sampler, config.nodeName(), Version.NUMBER, metricsPath, examples).byPath());
+                new Routes(sources.diagnostics, config.nodeName(), Version.NUMBER, metricsPath, examples).byPath());
         if (config.web().privateReports()) {
             routes.replaceAll((path, report) -> Route.loopbackOnly(report));
         }

@@ -28,7 +28,7 @@ public final class Main implements Launcher {
 
     @Override
     public LocalNode open(Config config) throws IOException {
-        return new Sources(config);
+        return Agent.open(config);
     }
 
     @Override

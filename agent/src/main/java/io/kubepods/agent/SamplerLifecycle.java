@@ -12,13 +12,14 @@ import io.kubepods.linux.kernel.KernelLogDevice;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.SavedState;
+import io.kubepods.verdicts.Diagnostics;
+import io.kubepods.verdicts.Failures;
+import io.kubepods.verdicts.SavedAlerts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,51 +36,60 @@ public final class SamplerLifecycle implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SamplerLifecycle.class);
 
     private final NodeSampler sampler;
-    private final Reports reports;
+    private final Failures failures;
     private final LongSupplier clock;
     private final @Nullable VerdictEvents verdicts;
     private final @Nullable StateSaver saver;
     private final Inotify.Opened watches;
     private final KernelLogDevice kernelLog;
+
+    // Fields, so that a tick allocates no lambda.
+    private final Runnable catchUpOnAlerts;
+    private final Runnable reportLeaks;
+
     private boolean hasRestored;
 
     /**
      * For simulated time, in which a tick waits for its files however long they take.
      *
-     * @param sampler has not ticked yet
+     * @param diagnostics of a sampler that has not ticked yet
      * @param diskSpace the kubelet's latest summary; must not block
      */
     public SamplerLifecycle(
-            NodeSampler sampler,
+            Diagnostics diagnostics,
             Path kmsg,
             @Nullable StateFile state,
             VerdictEvents.@Nullable Sink events,
             Supplier<DiskSpace> diskSpace,
             LongSupplier clock) {
-        this(sampler, kmsg, state, events, diskSpace, clock, FileThread::withoutTimeout);
+        this(diagnostics, kmsg, state, events, diskSpace, clock, FileThread.withoutTimeout("state file"));
     }
 
     SamplerLifecycle(
-            NodeSampler sampler,
+            Diagnostics diagnostics,
             Path kmsg,
             @Nullable StateFile state,
             VerdictEvents.@Nullable Sink events,
             Supplier<DiskSpace> diskSpace,
             LongSupplier clock,
-            Function<String, FileThread> threads) {
-        this.sampler = sampler;
+            FileThread stateThread) {
+        sampler = diagnostics.sampler();
+        failures = diagnostics.failures();
+        SavedAlerts alerts = new SavedAlerts(diagnostics);
         this.clock = clock;
-        reports = new Reports(sampler);
+        catchUpOnAlerts = diagnostics.reports()::catchUpOnAlerts;
         sampler.settings().useDiskSpace(diskSpace);
-        verdicts = events == null ? null : new VerdictEvents(sampler, diskSpace, events);
-        saver = state == null ? null : new StateSaver(state, sampler, threads.apply("state file"));
+        verdicts = events == null ? null : new VerdictEvents(diagnostics, diskSpace, events);
+        VerdictEvents withEvents = verdicts;
+        reportLeaks = withEvents == null ? () -> {} : () -> withEvents.tick(clock.getAsLong());
+        saver = state == null ? null : new StateSaver(state, sampler, alerts, stateThread);
         watches = Inotify.open();
         watch();
         if (state != null) {
             state.read()
                     .ifPresentOrElse(
-                            this::restore,
-                            () -> state.directoryTime().ifPresent(new SavedState(sampler)::replacePodAt));
+                            saved -> restore(saved, alerts),
+                            () -> state.directoryTime().ifPresent(alerts::replacePodAt));
             state.readFloors().ifPresent(new SavedState(sampler)::restore);
         }
         kernelLog = new KernelLogDevice(kmsg);
@@ -97,13 +107,13 @@ public final class SamplerLifecycle implements AutoCloseable {
         }
     }
 
-    private void restore(StateFile.State saved) {
+    private void restore(StateFile.State saved, SavedAlerts alerts) {
         hasRestored = true;
 
         sampler.terminations(Terminations::log)
                 .restore(saved.terminations(), clock.getAsLong()); // no other thread runs yet
         new SavedState(sampler).restore(saved.ooms());
-        new SavedState(sampler).restore(saved.alerts(), saved.alertsSince());
+        alerts.restore(saved.alerts(), saved.alertsSince());
     }
 
     private void openKernelLog(Path kmsg) {
@@ -139,11 +149,18 @@ public final class SamplerLifecycle implements AutoCloseable {
         }
 
         List<Termination> ends = sampler.terminations(Terminations::drainNews);
-        ends.forEach(SamplerLifecycle::log);
-        if (verdicts != null) {
-            verdicts.tick(ends, clock.getAsLong());
+        failures.guard(reportLeaks);
+        for (int i = 0; i < ends.size(); i++) {
+            report(ends.get(i));
         }
-        reports.catchUpOnAlerts();
+        failures.guard(catchUpOnAlerts);
+    }
+
+    private void report(Termination end) {
+        failures.guard(() -> log(end));
+        if (verdicts != null) {
+            failures.guard(() -> verdicts.report(end));
+        }
     }
 
     /** An OOM kill gets a second line only to name those that filled the node. */
@@ -163,12 +180,7 @@ public final class SamplerLifecycle implements AutoCloseable {
         if (saver != null) {
             saver.saveLast(clock.getAsLong());
         }
-        for (Termination end : ends) {
-            log(end);
-            if (verdicts != null) {
-                verdicts.report(end);
-            }
-        }
+        ends.forEach(this::report);
         closeWithoutSaving();
     }
 

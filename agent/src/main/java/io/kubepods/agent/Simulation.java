@@ -4,7 +4,7 @@ import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
+import io.kubepods.verdicts.Diagnostics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,14 +44,15 @@ final class Simulation {
     }
 
     /** Simulates the last ten minutes as fast as possible, most of them in long steps. */
-    void replayHistory(NodeSampler sampler, PodsFile pods) {
+    void replayHistory(Diagnostics diagnostics, PodsFile pods) {
+        NodeSampler sampler = diagnostics.sampler();
         sampler.settings()
                 .useWallClock(() -> startedAt.plusNanos(simulatedNanos.get()).toEpochMilli());
         sampler.tick();
         for (int steps = 0; steps < MAX_STEPS && behind().toSeconds() > 0; steps++) {
             long second = Duration.ofNanos(simulatedNanos.get()).toSecondsPart();
             if (second == 0) {
-                var unused = new Reports(sampler).node(); // like a scrape, it finds processes and updates the alerts
+                var unused = diagnostics.reports().node(); // like a scrape, it finds processes and updates the alerts
             }
             step(sampler, Duration.ofSeconds(stepSeconds(second)));
             pods.refresh();

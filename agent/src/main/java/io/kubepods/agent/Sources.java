@@ -14,6 +14,7 @@ import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.verdicts.Diagnostics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens what the agent reads, and makes a sampler for it. The files are those of this machine or of the demo. The pods come from the API server or
- * from a file.
+ * Opens what the agent reads, and makes a sampler for it. The pods come from the API server or from a file.
  */
-public final class Sources implements LocalNode {
+public sealed class Sources implements LocalNode permits DemoSources {
     private static final Logger log = LoggerFactory.getLogger(Sources.class);
     /** Spreads the first list requests of a rollout over this time, but at most a tenth of --kube.sync-timeout. */
     private static final Duration MAX_LIST_JITTER = Duration.ofSeconds(2);
@@ -41,6 +40,7 @@ public final class Sources implements LocalNode {
     private static final Duration MAX_WAIT_FOR_SPECS = Duration.ofSeconds(10);
 
     final NodeSampler sampler;
+    final Diagnostics diagnostics;
     final @Nullable ApiClient api;
     final @Nullable PodsFile pods;
     final @Nullable PodWatcher watcher;
@@ -49,30 +49,27 @@ public final class Sources implements LocalNode {
     final @Nullable StateFile state;
     final SamplerLifecycle lifecycle;
     private final Executor podsThread;
-    private final @Nullable Simulation demo;
 
     private final LongSupplier clock;
-    private final Duration sampleInterval;
+
     private final long syncUntil;
     private boolean warnedWithoutNames;
 
-    public Sources(Config config) throws IOException {
-        this(config, System::nanoTime, FileThread::new);
+    Sources(Config config) throws IOException {
+        this(config, System::nanoTime, new FileThread("pods file"), FileThread.withoutWaiting("state file"));
     }
 
     /** For simulated time, in which a tick waits for its files however long they take. */
     public Sources(Config config, LongSupplier clock) throws IOException {
-        this(config, clock, FileThread::withoutTimeout);
+        this(config, clock, Runnable::run, FileThread.withoutTimeout("state file"));
     }
 
-    private Sources(Config config, LongSupplier clock, Function<String, FileThread> threads) throws IOException {
+    private Sources(Config config, LongSupplier clock, Executor podsThread, FileThread stateThread) throws IOException {
         this.clock = clock;
-        sampleInterval = config.sampleInterval();
-        demo = config.demo() ? new Simulation(clock) : null;
-        Path cgroupfs = demo == null ? config.cgroupfs() : demo.node.cgroupfs();
-        Path procfs = demo == null ? config.procfs() : demo.node.procfs();
-        Path kmsg = demo == null ? config.kmsg() : demo.node.kmsg();
-        Config.PodsList podsFile = demo == null ? config.podsFile() : new Config.PodsList(demo.node.podsFile(), "");
+        this.podsThread = podsThread;
+        Path cgroupfs = config.cgroupfs();
+        Path procfs = config.procfs();
+        Config.PodsList podsFile = config.podsFile();
         Config.Kube kube = config.kube();
         Path stateFile = config.stateFile();
         if (podsFile == null && kube == null) {
@@ -94,16 +91,13 @@ public final class Sources implements LocalNode {
         syncUntil = clock.getAsLong() + syncTimeout.toNanos();
         PodSource names = pods != null ? pods : watcher != null ? watcher : PodSource.NONE;
         PosixFiles files = new PosixFiles();
-        sampler = new NodeSampler(files, files, cgroupfs, procfs, names, demo == null ? clock : demo::nanos);
-        sampler.settings().adviseWith(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
-        sampler.settings().useThresholds(config.metrics().thresholds());
+        sampler = new NodeSampler(files, files, cgroupfs, procfs, names, clock);
+        diagnostics = Diagnostics.attachTo(sampler);
+        diagnostics.adviseWith(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
+        diagnostics.useThresholds(config.metrics().thresholds());
         Supplier<DiskSpace> diskSpace = stats == null ? () -> DiskSpace.OFF : stats::diskSpace;
         VerdictEvents.Sink sink = events == null ? null : events::offer;
-        lifecycle = new SamplerLifecycle(sampler, kmsg, state, sink, diskSpace, clock, threads);
-        podsThread = demo == null ? threads.apply("pods file") : Runnable::run; // the demo writes it in each tick
-        if (demo != null && pods != null) {
-            demo.replayHistory(sampler, pods);
-        }
+        lifecycle = new SamplerLifecycle(diagnostics, config.kmsg(), state, sink, diskSpace, clock, stateThread);
         if (watcher != null) {
             watcher.start();
         }
@@ -156,25 +150,19 @@ public final class Sources implements LocalNode {
     }
 
     @Override
-    public void deleteDemoAtExit() {
-        if (demo != null) {
-            Runtime.getRuntime().addShutdownHook(new Thread(demo.node::close, "demo"));
-        }
+    public Diagnostics diagnostics() {
+        return diagnostics;
     }
 
     /** Looks for short bursts of CPU usage. Returns the time until the next call, in nanoseconds. */
     long samplePeriods() {
-        if (demo != null) {
-            demo.beforePeriodSample(sampler);
-        }
+
         return sampler.samplePeriods();
     }
 
     @Override
     public void tick() {
-        if (demo != null) {
-            demo.beforeTick(sampler, sampleInterval);
-        }
+
         if (pods != null) {
             podsThread.execute(pods::refresh);
         }
@@ -203,9 +191,6 @@ public final class Sources implements LocalNode {
         }
         if (events != null) {
             events.close();
-        }
-        if (demo != null) {
-            demo.node.close();
         }
     }
 }

@@ -13,6 +13,7 @@ import io.kubepods.agent.state.StateFile;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Status;
+import io.kubepods.verdicts.Diagnostics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +27,10 @@ final class StatusFamilies {
                 .help("Delay between the planned and the actual start of the last tick.");
         all.add("kubepods_agent_tick_failures_total", status -> loop.failures())
                 .help("Ticks that failed because of a bug in the agent.");
-        all.add("kubepods_agent_diagnosis_failures_total", Status::checkFailures)
-                .help("Diagnoses of a pod that failed because of a bug in the agent.");
+        all.add(
+                        "kubepods_agent_diagnosis_failures_total",
+                        status -> sources.diagnostics.failures().count())
+                .help("Checks and other stages of the diagnosis that failed because of a bug in the agent.");
         all.add("kubepods_agent_ticks_skipped_total", status -> loop.skipped())
                 .help("Ticks skipped because earlier ones took too long.");
         all.add(
@@ -59,13 +62,16 @@ final class StatusFamilies {
         if (state != null) {
             all.add("kubepods_agent_state_file_errors_total", status -> state.errors())
                     .help("Failed writes of the state file, and ticks in which a write hung. The agent keeps trying.");
+            all.add("kubepods_agent_state_lost", status -> state.isLost() ? 1 : Double.NaN)
+                    .help(
+                            "1 if the state file was damaged when the agent started, so that counts or open alerts are lost. No series otherwise.");
         }
         PodEvents events = sources.events;
         if (events != null) {
             all.add("kubepods_agent_events_failed_total", status -> events.failed())
                     .help("Events on pods that the API server did not accept.");
         }
-        dropped(all, sources.sampler, events);
+        dropped(all, sources.diagnostics, events);
         if (watcher != null) {
             all.with("ended_pods", status -> watcher.dropped());
         }
@@ -84,7 +90,8 @@ final class StatusFamilies {
         return all.toList();
     }
 
-    private static void dropped(Families<Status> all, NodeSampler sampler, @Nullable PodEvents events) {
+    private static void dropped(Families<Status> all, Diagnostics diagnostics, @Nullable PodEvents events) {
+        NodeSampler sampler = diagnostics.sampler();
         all.add("kubepods_agent_dropped_total", "list")
                 .help("Entries dropped from a full list. The namespace with the most entries loses its oldest.");
         all.with(
@@ -97,9 +104,9 @@ final class StatusFamilies {
                 "termination_series",
                 status -> sampler.terminations(ends -> ends.log().droppedCounts()));
         all.with("termination_log_lines", status -> sampler.terminations(Terminations::droppedNews));
-        all.with("ended_needs", Status::droppedNeeds);
-        all.with("problem_series", Status::droppedProblems);
-        all.with("alert_series", Status::droppedAlerts);
+        all.with("ended_needs", status -> diagnostics.advisor().droppedInstances());
+        all.with("problem_series", status -> diagnostics.droppedProblems());
+        all.with("alert_series", status -> diagnostics.droppedAlerts());
         if (events != null) {
             all.with("events", status -> events.dropped());
         }

@@ -88,6 +88,28 @@ class ArchitectureTest {
         slices().matching("io.kubepods.(*).(*)..").should().beFreeOfCycles().check(OURS);
     }
 
+    @Test
+    void theKernelsNumbersNeedNoDiagnosis() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.kubepods.agent.metrics..")
+                .and()
+                .haveNameNotMatching(".*\\.((Node|Verdict)Metrics|(Advice|Alert|Owner|Problem)Families)(\\$.*)?")
+                .should()
+                .dependOnClassesThat(nameMatching("io\\.kubepods\\.(sizing|diagnosis|alert|report|verdicts)\\..*"))
+                .check(OURS);
+    }
+
+    @Test
+    void theSourcesOfProductionKnowNoDemo() {
+        noClasses()
+                .that()
+                .haveSimpleName("Sources")
+                .should()
+                .dependOnClassesThat(nameMatching(".*\\.(demo\\..*|Simulation)"))
+                .check(OURS);
+    }
+
     /** The plugin also runs on macOS and Windows. */
     @Test
     void thePluginReadsNoKernel() {

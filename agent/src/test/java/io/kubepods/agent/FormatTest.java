@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -50,7 +51,7 @@ class FormatTest {
             opened.sampler.sample(model -> model);
             now.addAndGet(2_000_000_000L); // differences from the spec are exported if they last
             CadvisorMetrics cadvisor = new CadvisorMetrics(opened.sampler, InstantSource.fixed(Instant.EPOCH));
-            for (MetricSource metrics : List.of(new NodeMetrics(opened.sampler), cadvisor)) {
+            for (MetricSource metrics : List.of(new NodeMetrics(Diagnosed.of(opened.sampler)), cadvisor)) {
                 Set<String> text = lines(Exposition.parse(string(written(Format.TEXT, metrics))));
                 Set<String> openMetrics = lines(OpenMetrics.parse(string(written(Format.OPEN_METRICS, metrics)))
                         .samples());

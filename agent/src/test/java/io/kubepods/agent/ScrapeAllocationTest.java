@@ -3,6 +3,7 @@ package io.kubepods.agent;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.metrics.MetricGroup;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -46,8 +47,8 @@ class ScrapeAllocationTest {
     void aSteadyScrapeMakesHardlyAnythingForASeries(Format format) throws Exception {
         try (BenchmarkNode files = new BenchmarkNode(directory.resolve("node"), PODS);
                 Sources node = new Sources(Fixtures.config(files.directory()), () -> now)) {
-            NodeMetrics metrics =
-                    new NodeMetrics(node.sampler, new MetricSettings(Map.of(), Set.of(MetricGroup.PROBLEMS)));
+            NodeMetrics metrics = new NodeMetrics(
+                    Diagnosed.of(node.sampler), new MetricSettings(Map.of(), Set.of(MetricGroup.PROBLEMS)));
             long series = Exposition.text(metrics)
                     .lines()
                     .filter(line -> !line.startsWith("#"))

@@ -49,7 +49,7 @@ public record AlertLabels(
                 alert.label(), "", "", "", problem, cause, "", "", "", false, Workload.NONE, Map.of(), culprit, null);
     }
 
-    /** An earlier reason stays. */
+    /** Returns these labels with a reason to mute the alert. An earlier reason is kept. */
     AlertLabels mutedBy(String reason) {
         return new AlertLabels(
                 alert,

@@ -1,5 +1,6 @@
 package io.kubepods.alert;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** What {@link OpenAlerts} needs of both state machines. */
@@ -11,7 +12,7 @@ sealed interface AlertMachine permits LastingAlert, TerminationAlert {
     /** True if it is not open, but has met its trigger. */
     boolean isDue();
 
-    /** That of its latest harm. */
+    /** The severity of its latest harm. */
     int severity();
 
     /** Call only if it {@link #isDue}. */
@@ -29,6 +30,9 @@ sealed interface AlertMachine permits LastingAlert, TerminationAlert {
     /** Returns null if there is nothing to show. */
     @Nullable
     AlertStatus status();
+
+    /** Moves its times after a step of the wall clock. */
+    void moveBy(Duration step);
 
     SavedAlert save();
 }

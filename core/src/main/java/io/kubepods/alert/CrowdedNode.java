@@ -4,13 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Blame;
-import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Suspect;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Consumption;
 import io.kubepods.measure.node.ContainerState;
@@ -19,7 +20,7 @@ import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
-import java.time.Instant;
+import io.kubepods.sizing.Advisor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,19 +28,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Finds the {@link Blame} for one resource from the harms of the waiting pods, and gives the harm to those who should act. */
 public final class CrowdedNode {
-    /** A log shipper or an exporter uses less, and no client waits for it. */
+    /** The wait of a DaemonSet that uses less CPU does not count. It is probably a log shipper or an exporter, for which no client waits. */
     private static final double IDLE_CORES = 0.02;
 
     private final NodeModel model;
+    private final Advisor advisor;
+    private final Supplier<Map<String, Long>> services;
     private final Resource resource;
     private final Alert alert;
     private final VictimMuting muting = new VictimMuting();
 
-    public CrowdedNode(NodeModel model, Resource resource) {
+    /** @param services the working set of each system service, by the path of its cgroup */
+    public CrowdedNode(Resource resource, NodeModel model, Advisor advisor, Supplier<Map<String, Long>> services) {
+        this.advisor = advisor;
+        this.services = services;
         this.model = model;
         this.resource = resource;
         alert = resource == Resource.CPU ? Alert.NODE_CPU_CONTENTION : Alert.NODE_MEMORY_STALL;
@@ -76,17 +83,19 @@ public final class CrowdedNode {
                 .filter(Double::isFinite)
                 .sum();
         boolean isIdleDaemon = pod.workload().kind().equals("DaemonSet") && cores < IDLE_CORES;
-        return resource == Resource.MEMORY || model.thresholds.of(pod).isOwnDelay() || !(pod.isBatch() || isIdleDaemon);
+        return resource == Resource.MEMORY
+                || Thresholds.DEFAULT.of(pod).isOwnDelay()
+                || !(pod.isBatch() || isIdleDaemon);
     }
 
     /** Until a pod has advice, its request counts as too low. Otherwise each new agent would first report a full node. */
     private boolean canRaiseRequest(Harm harm, PodState state) {
-        boolean isUnknown = state.recommendations().isEmpty();
+        boolean isUnknown = advisor.ofContainers(state).isEmpty();
         return resource == Resource.CPU
                 && (isUnknown || (!harm.labels().recommended().isEmpty() && !harm.hasNoRoom()));
     }
 
-    /** Without page cache. Services are no cause while the machine has room, because the pods have then reached a limit of their own. */
+    /** The memory of each container, without page cache. Services count only if the machine is short of memory. Otherwise the pods have reached their common limit. */
     private List<Consumption> memoryUses() {
         List<Consumption> uses = new ArrayList<>();
         for (ContainerState container : model.shownContainers()) {
@@ -98,14 +107,14 @@ public final class CrowdedNode {
         }
         NodeMemory memory = model.node().get(0).memory();
         if (memory.available() < NodeMemoryShort.LITTLE_AVAILABLE * memory.total()) {
-            model.serviceWorkingSets()
+            services.get()
                     .forEach((path, bytes) -> uses.add(new Consumption(null, path, bytes.doubleValue(), 1, false)));
         }
         return uses;
     }
 
     /** Replaces the waiting pods' harms for the node's alert by one harm, or by none. */
-    public void join(Blame blame, List<Harm> harms, List<AlertStatus> alerts, Instant now) {
+    public void join(Blame blame, List<Harm> harms, List<AlertStatus> alerts, long nanos) {
         Map<String, Blame.Waiting> waiting = blame.waiting().stream()
                 .collect(Collectors.toMap(each -> each.pod().uid(), each -> each));
         List<Harm.Lasting> victims = harms.stream()
@@ -123,7 +132,7 @@ public final class CrowdedNode {
                     .anyMatch(each -> each.alert() == alert
                             && each.waitsFor() == null
                             && each.labels().mutedBy() == null);
-            boolean isMuted = muting.isMuted(isCrowded && !asksPods, hasOpenAlert && !asksPods, now);
+            boolean isMuted = muting.isMuted(isCrowded && !asksPods, hasOpenAlert && !asksPods, nanos);
             harms.replaceAll(harm -> {
                 Blame.Waiting pod = waiting.get(harm.podUid());
                 return ofWaitingPod(harm, asksPods && pod != null && pod.canRaiseRequest(), isMuted);
@@ -145,16 +154,19 @@ public final class CrowdedNode {
 
     private Harm harm(List<Harm.Lasting> victims, Blame blame) {
         Harm.Lasting first = victims.get(0);
-        List<Course> courses = victims.stream().map(Harm.Lasting::course).toList();
-        Course course = new Course(
+        List<ProblemHistory> histories =
+                victims.stream().map(Harm.Lasting::history).toList();
+        ProblemHistory history = new ProblemHistory(
                 Collections.max(
-                                courses,
-                                Comparator.comparing(Course::lasted, Comparator.nullsLast(Comparator.naturalOrder())))
+                                histories,
+                                Comparator.comparing(
+                                        ProblemHistory::lasted, Comparator.nullsLast(Comparator.naturalOrder())))
                         .lasted(),
                 (double) blame.waiting().size(),
                 true,
-                Collections.min(courses, Comparator.comparing(Course::quietFor)).quietFor());
-        return new Harm.Lasting(first.trigger(), labels(blame, first.labels().problem()), first.severity(), course);
+                Collections.min(histories, Comparator.comparing(ProblemHistory::quietFor))
+                        .quietFor());
+        return new Harm.Lasting(first.trigger(), labels(blame, first.labels().problem()), first.severity(), history);
     }
 
     private AlertLabels labels(Blame blame, String problem) {

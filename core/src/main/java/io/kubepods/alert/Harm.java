@@ -1,6 +1,6 @@
 package io.kubepods.alert;
 
-import io.kubepods.diagnosis.Course;
+import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import java.time.Instant;
@@ -36,22 +36,23 @@ public sealed interface Harm {
             String podUid,
             int severity,
             SpecLimits limits,
-            Course course,
+            ProblemHistory history,
             boolean hasNoRoom)
             implements Harm {
         /** For a harm of the node. */
-        Lasting(Trigger trigger, AlertLabels labels, int severity, Course course) {
-            this(trigger, labels, "", severity, SpecLimits.NONE, course, false);
+        Lasting(Trigger trigger, AlertLabels labels, int severity, ProblemHistory history) {
+            this(trigger, labels, "", severity, SpecLimits.NONE, history, false);
         }
 
         /** Opens the pod's own alert for any wait. The time starts now, because the check's history may be from before a culprit's fix. */
         Lasting askedToAct() {
-            return new Lasting(CpuContention.WHEN_ASKED, labels, podUid, severity, limits, Course.UNKNOWN, hasNoRoom);
+            return new Lasting(
+                    CpuContention.WHEN_ASKED, labels, podUid, severity, limits, ProblemHistory.UNKNOWN, hasNoRoom);
         }
 
         Lasting mutedByNode() {
             return new Lasting(
-                    trigger, labels.mutedBy(AlertLabels.NODE_ALERT), podUid, severity, limits, course, hasNoRoom);
+                    trigger, labels.mutedBy(AlertLabels.NODE_ALERT), podUid, severity, limits, history, hasNoRoom);
         }
     }
 
@@ -59,7 +60,7 @@ public sealed interface Harm {
      * One termination of the last hour that is neither accepted nor cured by a higher limit.
      *
      * @param severity 0 if it is over, as after a retry has succeeded
-     * @param id that of its record
+     * @param id the id of the termination's record
      */
     record Ended(
             Trigger trigger,

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.diagnosis.Alert;
-import io.kubepods.diagnosis.Course;
+import io.kubepods.diagnosis.ProblemHistory;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +29,12 @@ final class LastingAlert implements AlertMachine {
         OVER
     }
 
-    /** A problem near its threshold comes and goes. */
+    /** An alert stays open for at least this long after its problem was seen, because a problem near its threshold comes and goes. */
     private static final Duration LEAST_HOLD = Duration.ofMinutes(3);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(15);
 
-    /** Nothing is known about a longer time between two scrapes. */
+    /** At most this much of the time between two scrapes counts as time with the problem. */
     private static final Duration LONGEST_STEP = Duration.ofMinutes(5);
 
     private final AlertKey key;
@@ -50,7 +50,7 @@ final class LastingAlert implements AlertMachine {
     /** The labels from when the alert last opened. */
     private @Nullable AlertLabels labels;
 
-    /** The latest one that this agent has seen. */
+    /** The latest harm that this agent has seen. */
     private Harm.@Nullable Lasting harm;
 
     LastingAlert(AlertKey key, String podUid, Instant now) {
@@ -70,7 +70,7 @@ final class LastingAlert implements AlertMachine {
             state = State.OVER;
         } else if (pod.isUnknown()) {
             state = isOpen() ? state : State.PAUSED;
-        } else if (found != null && (found.course().isNews() || isOpen())) {
+        } else if (found != null && (found.history().mayOpenAlert() || isOpen())) {
             onPresent(found, now);
         } else {
             onAbsent(now);
@@ -92,11 +92,11 @@ final class LastingAlert implements AlertMachine {
         limits = isOpen() ? limits : found.limits();
         harm = found;
         boolean isMuted = isOpen() && series().labels().mutedBy() != null;
-        if (isMuted && found.course().isNews() && found.labels().mutedBy() == null) {
+        if (isMuted && found.history().mayOpenAlert() && found.labels().mutedBy() == null) {
             open();
         }
         toSet = toSet.update(found.valueToSet());
-        value = requireNonNullElse(found.course().value(), 1.0);
+        value = requireNonNullElse(found.history().value(), 1.0);
         closesAt = times.goneAt(LEAST_HOLD);
     }
 
@@ -131,19 +131,19 @@ final class LastingAlert implements AlertMachine {
 
     @Override
     public boolean isDue() {
-        boolean mayBeOver = key.alert().joinsVictims() && course().quietFor().toMinutes() > 1;
+        boolean mayBeOver = key.alert().joinsVictims() && history().quietFor().toMinutes() > 1;
         return state == State.PENDING
                 && !mayBeOver
                 && lasted().compareTo(requireNonNull(harm).trigger().duration()) >= 0;
     }
 
-    private Course course() {
-        return harm == null ? Course.UNKNOWN : harm.course();
+    private ProblemHistory history() {
+        return harm == null ? ProblemHistory.UNKNOWN : harm.history();
     }
 
-    /** The victims' history may be from the time of another culprit, or from before a fix. */
+    /** The time that counts towards the trigger. A node's alert counts only its own time, because the pods may have waited for another culprit before. */
     private Duration lasted() {
-        Duration ofCheck = requireNonNullElse(course().lasted(), times.lasted());
+        Duration ofCheck = requireNonNullElse(history().lasted(), times.lasted());
         return key.alert().joinsVictims() ? Recurrence.min(ofCheck, times.lasted()) : ofCheck;
     }
 
@@ -159,7 +159,7 @@ final class LastingAlert implements AlertMachine {
         state = State.FIRING;
     }
 
-    /** One alert is enough while several containers of a pod have the same problem. */
+    /** True also if another container of the pod has the same alert, because one is enough. */
     @Override
     public boolean isExplainedBy(AlertMachine other) {
         if (!key.hasSamePod(other.key())) {
@@ -171,7 +171,7 @@ final class LastingAlert implements AlertMachine {
                         && sibling.key.ofPod().equals(key.ofPod()));
     }
 
-    /** It stays pending, and opens if the problem outlasts the other alert. */
+    /** Does nothing: this alert stays pending, and opens if its problem outlasts the other alert. */
     @Override
     public void suppress() {}
 
@@ -182,7 +182,7 @@ final class LastingAlert implements AlertMachine {
 
     @Override
     public @Nullable AlertStatus status() {
-        Instant last = times.last().minus(course().quietFor());
+        Instant last = times.last().minus(history().quietFor());
         if (isOpen()) {
             return new AlertStatus(key.alert(), requireNonNull(labels), toSet, false, value, last, lasted(), null);
         }
@@ -190,6 +190,12 @@ final class LastingAlert implements AlertMachine {
                 ? null
                 : new AlertStatus(
                         key.alert(), harm.labels(), harm.valueToSet(), false, value, last, lasted(), harm.trigger());
+    }
+
+    @Override
+    public void moveBy(Duration step) {
+        times = times.movedBy(step);
+        closesAt = closesAt.plus(step);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.kubepods.alert;
 import static java.util.Objects.requireNonNull;
 
 import io.kubepods.diagnosis.Alert;
-import io.kubepods.diagnosis.Course;
+import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.termination.Shortage;
@@ -18,13 +18,17 @@ import org.jspecify.annotations.Nullable;
 public final class NodeHarms {
     private static final Trigger OOM = Trigger.at(Alert.NODE_OOM, 1);
     private static final Trigger OOM_IN_UNKNOWN_POD = Trigger.at(Alert.OOM_IN_UNKNOWN_POD, 1);
-    private static final Trigger NEAR_EVICTION = Trigger.after(Alert.NODE_NEAR_EVICTION, 4);
-    private static final Trigger IMPAIRED = Trigger.after(Alert.AGENT_IMPAIRED, 14);
+    private static final Trigger NEAR_EVICTION = Trigger.afterMinutes(Alert.NODE_NEAR_EVICTION, 4);
+    private static final Trigger IMPAIRED = Trigger.afterMinutes(Alert.AGENT_IMPAIRED, 14);
 
-    /** Of the node's memory. */
+    /** The node is near an eviction if less than this share of its memory is left. */
     private static final double LEFT_UNTIL_EVICTION = 0.03;
 
     private NodeHarms() {}
+
+    /** The alert about a bug in the diagnosis. It needs no state machine, because the bug may be in one. */
+    public static final OpenAlert DIAGNOSIS_FAILED =
+            new OpenAlert(AlertLabels.ofNode(Alert.AGENT_IMPAIRED, "diagnosis_failed", ""), 1, ValueToSet.NONE);
 
     /** @param impairments the values of the label {@code problem} */
     public static List<Harm> of(NodeState node, List<Termination> kills, Collection<String> impairments) {
@@ -47,7 +51,10 @@ public final class NodeHarms {
 
     private static Harm lasting(Trigger trigger, String problem) {
         return new Harm.Lasting(
-                trigger, AlertLabels.ofNode(trigger.alert(), problem, ""), trigger.leastSeverity(), Course.UNKNOWN);
+                trigger,
+                AlertLabels.ofNode(trigger.alert(), problem, ""),
+                trigger.leastSeverity(),
+                ProblemHistory.UNKNOWN);
     }
 
     private static Harm ended(Trigger trigger, String cause, Termination kill) {

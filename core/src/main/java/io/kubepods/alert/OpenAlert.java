@@ -1,4 +1,4 @@
 package io.kubepods.alert;
 
-/** @param value the number of terminations, or the {@link Course#value} of a problem that has one; otherwise 1 */
+/** @param value the number of terminations, or the {@link ProblemHistory#value} of a problem that has one; otherwise 1 */
 public record OpenAlert(AlertLabels labels, double value, ValueToSet toSet) {}

@@ -28,13 +28,16 @@ import org.jspecify.annotations.Nullable;
 public final class OpenAlerts {
     public static final int MAX_SERIES = 200;
 
-    /** With the alerts that are not open. */
-    private static final int MAX_MACHINES = 500;
+    /** The most open alerts that are remembered, including those without a series. */
+    private static final int MAX_OPEN = 300;
 
-    /** An agent is scraped at least this often, so it has reported all older terminations when it stops. */
+    /** The most alerts that are pending, or only remember their terminations. They have their own room, so they never push out an open one. */
+    private static final int MAX_NOT_OPEN = 300;
+
+    /** The longest usual time between two scrapes. A stopped agent has reported all terminations that are older. */
     private static final Duration SCRAPE_INTERVAL = Duration.ofMinutes(1);
 
-    /** Each Job is a workload of its own, so a flood of them must not hide another kind of alert. */
+    /** Each kind of alert gets its share within a namespace, so that a flood of failed Jobs hides no other kind. */
     private static final FairShare<AlertMachine> FAIR = FairShare.<AlertMachine>byNamespace(
                     each -> each.key().namespace())
             .thenBy(each -> each.key().alert());
@@ -45,7 +48,7 @@ public final class OpenAlerts {
     private final Set<AlertMachine> machines = new LinkedHashSet<>();
 
     private List<OpenAlert> series = List.of();
-    private Set<AlertMachine> leftOut = Set.of();
+    private Set<AlertKey> leftOut = Set.of();
     private @Nullable Instant since;
 
     private long dropped;
@@ -94,7 +97,7 @@ public final class OpenAlerts {
             advance(alert, worst.remove(alert.key()), now);
         }
         worst.forEach((key, harm) -> {
-            if (harm.course().isNews()) {
+            if (harm.history().mayOpenAlert()) {
                 advance(new LastingAlert(key, harm.podUid(), now), harm, now);
             }
         });
@@ -129,7 +132,7 @@ public final class OpenAlerts {
         }
     }
 
-    /** A container may get its name late, or never. Its terminations stay in one alert all the same, so that none is sent twice. */
+    /** Keeps the terminations of a container in one alert, even if the container gets its name late or never. Otherwise one would be sent twice. */
     private TerminationAlert alertFor(Harm.Ended harm, List<TerminationAlert> ofPod) {
         AlertKey key = AlertKey.of(harm);
         TerminationAlert alert = ofPod.stream()
@@ -147,7 +150,7 @@ public final class OpenAlerts {
         return alert;
     }
 
-    /** An alert that is already open stays so, or it would resolve just when the trouble gets worse. */
+    /** Opens each due alert that no other one explains. An open alert stays open, or it would resolve just when the problem gets worse. */
     private void openDue() {
         List<AlertMachine> active = machines.stream()
                 .filter(each -> each.isOpen() || each.isDue())
@@ -163,15 +166,34 @@ public final class OpenAlerts {
     }
 
     private List<OpenAlert> bounded() {
-        List<AlertMachine> all = new ArrayList<>(machines);
-        all.sort(Comparator.comparing(each -> !each.isOpen()));
-        FAIR.trim(all, MAX_MACHINES).forEach(machines::remove);
+        List<AlertMachine> open = new ArrayList<>(machines);
+        open.removeIf(each -> !each.isOpen());
+        List<AlertMachine> others = new ArrayList<>(machines);
+        others.removeIf(AlertMachine::isOpen);
+        List<AlertMachine> lost = new ArrayList<>(FAIR.trim(open, MAX_OPEN, OpenAlerts::isImportant));
+        lost.addAll(FAIR.trim(others, MAX_NOT_OPEN, OpenAlerts::isImportant));
+        lost.forEach(machines::remove);
+
         Set<AlertLabels> exported = new HashSet<>();
-        all.removeIf(each -> !each.isOpen() || !exported.add(each.series().labels()));
-        Set<AlertMachine> before = leftOut;
-        leftOut = Set.copyOf(FAIR.trim(all, MAX_SERIES));
+        open.removeIf(each -> !exported.add(each.series().labels()));
+        lost.addAll(FAIR.trim(open, MAX_SERIES, OpenAlerts::isImportant));
+        Set<AlertKey> before = leftOut;
+        leftOut = lost.stream().map(AlertMachine::key).collect(Collectors.toSet());
         dropped += leftOut.stream().filter(each -> !before.contains(each)).count();
-        return all.stream().map(AlertMachine::series).toList();
+        return open.stream().map(AlertMachine::series).toList();
+    }
+
+    /** Harm comes before a risk, and before an alert that the rules by workload leave out. */
+    private static boolean isImportant(AlertMachine alert) {
+        return !alert.key().alert().isRisk()
+                && !(alert.isOpen() && alert.series().labels().mutedBy() != null);
+    }
+
+    /** Call if the wall clock has had a step. Moves all times with it, so that no alert opens or closes because of the step. */
+    public void moveBy(Duration step) {
+        since = since == null ? null : since.plus(step);
+        machines.forEach(each -> each.moveBy(step));
+        isUnsaved = true;
     }
 
     private static List<AlertLabels> labels(List<OpenAlert> alerts) {
@@ -185,7 +207,7 @@ public final class OpenAlerts {
                 .toList();
     }
 
-    /** The number of alerts that were left out, because there were too many. */
+    /** The number of open and pending alerts that were left out, because there were too many. */
     public long dropped() {
         return dropped;
     }
@@ -204,12 +226,12 @@ public final class OpenAlerts {
                 .toList();
     }
 
-    /** Earlier terminations open no alert, because they are from before the installation. Null before the first update. */
+    /** The time from which terminations can open an alert. Earlier ones are from before the installation. Null before the first update. */
     public @Nullable Instant since() {
         return since;
     }
 
-    /** Keeps terminations that an earlier agent has reported from opening a second alert. Its labels could differ from the first. */
+    /** Lets no termination from before this time open an alert. The previous agent has reported those, perhaps with other labels. */
     public void takeOverAt(Instant time, Instant now) {
         since = Recurrence.max(time.minus(SCRAPE_INTERVAL), now.minus(EndProblems.JUST_NOW));
     }

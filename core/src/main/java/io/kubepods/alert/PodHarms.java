@@ -72,7 +72,7 @@ public record PodHarms(
         return problem.severity() >= trigger.leastSeverity() && !isUnprovenVictim && isNamed(problem.container());
     }
 
-    /** Until the API has named a container, its problems have the start of its id. */
+    /** False while a problem has the start of a container's id instead of its name, because the API has not named the container yet. */
     private boolean isNamed(@Nullable String container) {
         return container == null
                 || pod == null
@@ -101,7 +101,7 @@ public record PodHarms(
     private Harm lasting(Trigger trigger, Problem problem, Problem valued) {
         SpecLimits limits = SpecLimits.of(problem, spec());
         AlertLabels labels = labels(trigger, problem, valued, "", raisedLimit(problem, limits), false, null);
-        return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.course(), hasNoRoom(valued));
+        return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.history(), hasNoRoom(valued));
     }
 
     /** Returns the limit that the fix raises; "" if there is none. */
@@ -193,7 +193,7 @@ public record PodHarms(
         return isExpectedOfBatch(alert) ? AlertLabels.BATCH : null;
     }
 
-    /** Batch work is meant to use all the CPU that it gets, and its retries need not wake anybody. */
+    /** True for the waits and the OOM loops of batch work. It is meant to use all the CPU that it gets, and its retries are no reason for a page. */
     private boolean isExpectedOfBatch(Alert alert) {
         if (pod == null || !pod.isBatch()) {
             return false;

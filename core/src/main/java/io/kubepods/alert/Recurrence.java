@@ -24,7 +24,11 @@ record Recurrence(Instant last, Duration lasted, Duration longestGap) {
         return new Recurrence(time, lasted.plus(more), max(longestGap, gap));
     }
 
-    /** For a clock that was set back. */
+    Recurrence movedBy(Duration step) {
+        return new Recurrence(last.plus(step), lasted, longestGap);
+    }
+
+    /** For a clock that was set back unnoticed: by a few seconds, or during a reboot. */
     Recurrence notAfter(Instant now) {
         return last.isAfter(now) ? new Recurrence(now, lasted, longestGap) : this;
     }

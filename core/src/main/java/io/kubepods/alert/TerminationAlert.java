@@ -157,7 +157,7 @@ final class TerminationAlert implements AlertMachine {
         }
     }
 
-    /** A single termination is news whatever has happened since. A loop is news only while it goes on. */
+    /** Lets a single termination open its alert, whatever has happened since. A loop can open one only while it goes on. */
     private void propose(Harm.Ended newest, boolean isOngoing, Instant now) {
         Trigger trigger = newest.trigger();
         boolean goesOn = isOngoing && closesAt.isAfter(now) && newest.severity() >= trigger.leastSeverity();
@@ -174,7 +174,7 @@ final class TerminationAlert implements AlertMachine {
         return true;
     }
 
-    /** It must remember its terminations as long as they can be harms, or they would open a second alert. */
+    /** False while its terminations can still be harms. If they were forgotten, they would open a second alert. */
     boolean canBeForgotten(PodStatus pod, Instant now) {
         boolean isCounting = state == State.PENDING && !pod.hasEnded();
         return !isOpen() && (tally.isOld(now) || (!isCounting && tally.hasForgottenAll()));
@@ -260,6 +260,12 @@ final class TerminationAlert implements AlertMachine {
                         times.last(),
                         times.lasted(),
                         candidate.trigger());
+    }
+
+    @Override
+    public void moveBy(Duration step) {
+        tally.moveBy(step);
+        closesAt = closesAt.plus(step);
     }
 
     @Override

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the terminations of one alert. The count continues when the log drops their records. */
 final class TerminationTally {
-    /** Of the counted terminations that still have a record. */
+    /** The ids of the counted terminations that still have a record. */
     private final Set<Long> ids = new TreeSet<>();
 
     /** An older agent has counted the terminations up to this time, and has saved no ids. */
@@ -20,7 +20,7 @@ final class TerminationTally {
     private Recurrence times = Recurrence.first(Instant.EPOCH);
     private int count;
 
-    /** Workers that are killed together are one round. */
+    /** The number of separate occasions. Workers that are killed together count as one. */
     private int rounds;
 
     boolean has(Harm.Ended harm) {
@@ -64,6 +64,11 @@ final class TerminationTally {
         times = times.notAfter(now);
         inheritedUntil = Recurrence.min(inheritedUntil, now);
         return times.until(last);
+    }
+
+    void moveBy(Duration step) {
+        times = times.movedBy(step);
+        inheritedUntil = inheritedUntil.equals(Instant.MIN) ? Instant.MIN : inheritedUntil.plus(step);
     }
 
     int count() {

@@ -1,22 +1,24 @@
 package io.kubepods.alert;
 
-import java.time.Duration;
-import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether the pods that wait for CPUs stay quiet, because their node's alert reports the cause. */
 final class VictimMuting {
-    /** The node's alert needs less time to open for its first culprit, or for the next one. If it does not open, the victims alert after all. */
-    private static final Duration PATIENCE = Duration.ofMinutes(15);
+    /** The pods stay quiet for this long, so that the node's alert can open for its first or next culprit. If it does not, they alert after all. */
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(15);
 
-    private Instant until = Instant.MIN;
-    private Instant lastCrowded = Instant.MIN;
+    private @Nullable Long mutedAt;
+    private @Nullable Long crowdedAt;
 
     /** @param isCrowded true if the node has a harm that its own alert should report */
-    boolean isMuted(boolean isCrowded, boolean hasOpenAlert, Instant now) {
-        if (hasOpenAlert || (isCrowded && lastCrowded.isBefore(now.minus(PATIENCE)))) {
-            until = now.plus(PATIENCE);
+    boolean isMuted(boolean isCrowded, boolean hasOpenAlert, long nanos) {
+        if (hasOpenAlert || (isCrowded && (crowdedAt == null || nanos - crowdedAt > PATIENCE_NANOS))) {
+            mutedAt = nanos;
         }
-        lastCrowded = isCrowded ? now : lastCrowded;
-        return now.isBefore(until);
+        if (isCrowded) {
+            crowdedAt = nanos;
+        }
+        return mutedAt != null && nanos - mutedAt < PATIENCE_NANOS;
     }
 }

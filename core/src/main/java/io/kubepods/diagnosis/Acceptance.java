@@ -3,10 +3,18 @@ package io.kubepods.diagnosis;
 import io.kubepods.model.kubelet.Pod;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns the problems that a pod's owner has accepted into notes. */
 public final class Acceptance {
+    /** The names by which an annotation can accept the problem of each check. */
+    private static final Map<Check, Set<String>> NAMES =
+            Catalogue.CHECKS.stream().collect(Collectors.toMap(check -> check, Acceptance::namesOf));
+
     private Acceptance() {}
 
     /** @param accepted the ids in the pod's annotation */
@@ -30,16 +38,35 @@ public final class Acceptance {
     }
 
     public static boolean includesEnd(Collection<String> accepted) {
-        return accepted.stream()
-                .map(Catalogue::find)
-                .anyMatch(check -> check != null && Catalogue.kind(check).scope() == Check.Scope.END);
+        return Catalogue.CHECKS.stream()
+                .map(Catalogue::kind)
+                .anyMatch(kind -> kind.scope() == Check.Scope.END && isAccepted(kind.id(), accepted));
     }
 
+    /** @param accepted ids of problems, and names of alerts as in their messages */
     public static boolean isAccepted(String id, Collection<String> accepted) {
+        if (accepted.isEmpty()) {
+            return false;
+        }
         Check check = Catalogue.find(id);
         return accepted.contains(id)
-                || (check != null
-                        && (accepted.contains(check.kind().id())
-                                || !Collections.disjoint(check.acceptedAs(), accepted)));
+                || (check != null && !Collections.disjoint(NAMES.getOrDefault(check, Set.of()), accepted));
+    }
+
+    private static Set<String> namesOf(Check check) {
+        Set<String> names = new HashSet<>(check.acceptedAs());
+        names.add(check.kind().id());
+        alertsOf(check).filter(alert -> !alert.joinsVictims()).forEach(alert -> names.add(alert.ruleName()));
+        // The alert about a crowded node goes to the culprit, so its name stands for the culprit's problem.
+        Catalogue.CHECKS.stream()
+                .filter(victim -> check.getClass().equals(victim.culprit()))
+                .flatMap(Acceptance::alertsOf)
+                .filter(Alert::joinsVictims)
+                .forEach(alert -> names.add(alert.ruleName()));
+        return names;
+    }
+
+    private static Stream<Alert> alertsOf(Check check) {
+        return check.kind().triggers().stream().map(Trigger::alert);
     }
 }

@@ -50,6 +50,11 @@ public enum Alert {
         return this == NODE_CPU_CONTENTION || this == NODE_MEMORY_STALL;
     }
 
+    /** True if it warns of harm that has not happened yet. */
+    public boolean isRisk() {
+        return this == MEMORY_NEAR_LIMIT || this == MEMORY_GROWS;
+    }
+
     /** True if only the pod's status shows whether its harm goes on. */
     public boolean needsStatus() {
         return this == POD_DOWN || this == RESTARTS_WHILE_THROTTLED;

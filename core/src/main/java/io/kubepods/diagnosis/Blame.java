@@ -37,13 +37,13 @@ public record Blame(
     /** A culprit's use above its requests is at least this share of all use. */
     private static final double MIN_SHARE = 0.1;
 
-    /** A system service has no request, so all of its use is an excess. */
+    /** A system service must have this larger share. It has no request, so all of its use is an excess. */
     private static final double MIN_SHARE_OF_SERVICE = 0.25;
 
     private static final double MIN_EXCESS_MILLIS = 250;
     private static final double MIN_EXCESS_BYTES = 32 << 20;
 
-    /** The culprit of an alert stays so while it has this share of the worst excess, because a new culprit is a new alert. */
+    /** An alert keeps its culprit while that has this share of the largest excess, because a new culprit would be a new alert. */
     private static final double MIN_SHARE_OF_WORST = 0.5;
 
     /** A suspect is still starting while this share of its use is from its first minutes. */
@@ -94,7 +94,7 @@ public record Blame(
         return new Blame(resource, others.isEmpty() ? null : culprit, suspects, others, isRollout);
     }
 
-    /** The leader's excess is larger than that of all others together. Small system services are the node's normal load, and do not count. */
+    /** Returns the suspect whose excess is larger than that of all others together. Small system services are the node's normal load, and do not count. */
     private static @Nullable Suspect leader(List<Suspect> suspects, Predicate<Suspect> isInAlert) {
         double total = total(suspects);
         double excess = suspects.stream()
@@ -128,7 +128,8 @@ public record Blame(
     }
 
     /**
-     * A pod without a port and a readiness probe probably has no client. In doubt, it is a server, like a part of the node.
+     * True for batch work, for a pod that accepts throttling, and for one without a port and a readiness probe, which probably has no client.
+     * Any other pod counts as a server. So do static pods and DaemonSets, on which the node may depend.
      *
      * @param pod null for a system service
      */

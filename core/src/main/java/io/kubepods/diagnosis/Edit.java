@@ -1,7 +1,7 @@
 package io.kubepods.diagnosis;
 
-import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.sizing.ResourceSetting;
 import org.jspecify.annotations.Nullable;
 
 /**

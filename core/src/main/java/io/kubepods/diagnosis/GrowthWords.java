@@ -19,7 +19,7 @@ public final class GrowthWords {
     private GrowthWords() {}
 
     /** "grew steadily from 86Mi to 256Mi in 8 min" */
-    public static String course(Trend trend) {
+    public static String history(Trend trend) {
         return "grew steadily from " + bytes(trend.fromBytes()) + " to " + bytes(trend.toBytes()) + " in "
                 + rounded(trend.seconds());
     }

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param steps the fix
  * @param fixedBy {@link #OWNER} or {@link #OPERATOR}
  * @param resource {@link #CPU} or {@link #MEMORY} if the container lacks it
- * @param chart the series of the container's history that shows the course: {@link #MEMORY} or {@link #THROTTLED}
+ * @param chart the series of the container's history that shows the history: {@link #MEMORY} or {@link #THROTTLED}
  * @param time when the container or pod ended; null for a problem that lasts now
  * @param count the number of such ends that are known, of which this is the last; 1 for other problems
  * @param before the problems just before the end
- * @param course what alerts need
+ * @param history what alerts need
  * @param changed what a rollout has changed. Only the plugin sets this and the following components
  * @param log the lines of the container's log that hold the cause. They may have secrets
  * @param commands for a shell, which apply the fix
@@ -51,7 +51,7 @@ public record Problem(
         @Nullable Instant time,
         int count,
         List<Problem> before,
-        Course course,
+        ProblemHistory history,
         List<String> changed,
         List<String> log,
         List<String> commands,
@@ -160,7 +160,7 @@ public record Problem(
                 .time(time)
                 .count(count)
                 .before(before)
-                .course(course)
+                .history(history)
                 .changed(changed)
                 .log(log)
                 .commands(commands)
@@ -186,7 +186,7 @@ public record Problem(
         private int count = 1;
         private List<Problem> before = List.of();
 
-        private Course course = Course.UNKNOWN;
+        private ProblemHistory history = ProblemHistory.UNKNOWN;
         private List<String> changed = List.of();
         private List<String> log = List.of();
         private List<String> commands = List.of();
@@ -331,8 +331,8 @@ public record Problem(
             return this;
         }
 
-        public Builder course(Course value) {
-            course = value;
+        public Builder history(ProblemHistory value) {
+            history = value;
             return this;
         }
 
@@ -380,7 +380,7 @@ public record Problem(
                     time,
                     count,
                     before,
-                    course,
+                    history,
                     changed,
                     log,
                     commands,

@@ -19,11 +19,11 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
     /** How the step relates to the steps before it. */
     public enum When {
         NOW,
-        /** It only delays the harm. */
+        /** The higher value only delays the harm. */
         TO_GAIN_TIME,
-        /** After the step before it has not helped. */
+        /** Take this step if the previous one has not helped. */
         IF_NOT_ENOUGH,
-        /** Instead of the step before it, which reduces the use. */
+        /** Take this step instead of the previous one, which reduces the use. */
         IF_NEEDED
     }
 
@@ -52,7 +52,7 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
         return of(OF_POD + resource.limitName);
     }
 
-    /** A limit that is the sum of the containers' has no field of its own, so it gets only advice. */
+    /** Raises the pod's memory limit. If that is the sum of the containers' limits, it has no field, so the step is only advice. */
     public static Step podMemory(PodMemoryLimit limit, When when) {
         return limit == PodMemoryLimit.POD_LEVEL
                 ? podLimit(Resource.MEMORY).when(when)

@@ -20,7 +20,7 @@ public final class RaiseValues {
         if (raise == null) {
             return problem;
         }
-        // The advice lacks a value for an OOM kill only if its limit is out of date.
+        // Never estimates for an OOM kill: if the advice has no value, the kill was at an earlier limit.
         boolean mayEstimate = needsEstimate(problem, raise) && !problem.id().equals(OomKilled.ID);
         return with(problem, raise, advisor.fix(field(problem, raise), namespace, name, pod, mayEstimate));
     }

@@ -83,7 +83,7 @@ public record Suspect(Resource resource, List<Consumption> parts) {
         return parts.stream().mapToDouble(Suspect::used).sum();
     }
 
-    /** Most programs are busy while they start. For batch work, that time may be its whole run. */
+    /** The use of containers in their first minutes, in which most programs are busy. Batch work does not count, because that may be its whole run. */
     double usedForStarts() {
         return parts.stream()
                 .filter(each ->
@@ -96,7 +96,7 @@ public record Suspect(Resource resource, List<Consumption> parts) {
         return use.presence() * use.amount();
     }
 
-    /** The containers of a pod share its request. */
+    /** The sum of its pods' requests. It takes whole pods, because the containers of a pod share their CPU time. */
     double requested() {
         Map<String, Double> requests = new HashMap<>();
         Map<List<String>, Double> presences = new HashMap<>();

@@ -13,14 +13,14 @@ import java.util.function.Predicate;
  */
 public record Trigger(
         Alert alert, int leastSeverity, Duration duration, int terminations, Predicate<Termination> counts) {
-    /** Kubernetes heals many failures by itself, and a program may wait some minutes for its database. */
+    /** Three failures over ten minutes. A shorter loop often ends by itself, as when a program waits for its database. */
     public static final Trigger CRASH_LOOP =
             at(Alert.POD_DOWN, 3).spanning(Duration.ofMinutes(10)).fromSeverity(Problem.CRITICAL);
 
-    public static final Trigger STAYS_DOWN = after(Alert.POD_DOWN, 15).fromSeverity(Problem.CRITICAL);
+    public static final Trigger STAYS_DOWN = afterMinutes(Alert.POD_DOWN, 15).fromSeverity(Problem.CRITICAL);
 
     /** For a problem that has been a warning for so many minutes. */
-    public static Trigger after(Alert alert, int minutes) {
+    public static Trigger afterMinutes(Alert alert, int minutes) {
         return new Trigger(alert, Problem.WARNING, Duration.ofMinutes(minutes), 0, end -> true);
     }
 

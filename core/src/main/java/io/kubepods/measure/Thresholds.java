@@ -31,7 +31,9 @@ public record Thresholds(Duration delay, double memory, boolean isOwnDelay, List
     /** The warning begins this far below the threshold. Up to this much of the working set may be cache. */
     public static final double MEMORY_MARGIN = 0.05;
 
-    private static final Pattern PERCENT = Pattern.compile("([5-9]\\d(?:\\.\\d{1,3})?|100) ?%");
+    private static final Pattern PERCENT = Pattern.compile("([5-9]\\d(?:\\.\\d{1,3})?|100) ?%?");
+
+    private static final Pattern SHARE = Pattern.compile("0?\\.[5-9]\\d{0,4}|1(\\.0{1,5})?");
 
     public Thresholds(Duration delay, double memory) {
         this(delay, memory, false, List.of());
@@ -68,8 +70,15 @@ public record Thresholds(Duration delay, double memory, boolean isOwnDelay, List
         return DurationText.parse(setting, text, LONGEST_DELAY);
     }
 
-    /** @throws IllegalArgumentException with a sentence for the user */
+    /**
+     * Takes 85%, 85 and 0.85. Each has only one meaning, because the least threshold is 50%.
+     *
+     * @throws IllegalArgumentException with a sentence for the user
+     */
     public static double parseMemory(String setting, String text) {
+        if (SHARE.matcher(text).matches()) {
+            return Double.parseDouble(text);
+        }
         Matcher percent = PERCENT.matcher(text);
         if (!percent.matches()) {
             throw new IllegalArgumentException(setting + " must be a percentage from 50% to 100%, such as 85%, but is "

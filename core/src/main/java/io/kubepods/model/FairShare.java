@@ -3,9 +3,13 @@ package io.kubepods.model;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -44,6 +48,20 @@ public final class FairShare<T> {
         newestFirst.clear();
         Arrays.stream(order, 0, max).sorted().forEach(index -> newestFirst.add(all.get(index)));
         return Arrays.stream(order, max, order.length).mapToObj(all::get).toList();
+    }
+
+    /** Like {@link #trim(List, int)}, but the important entries take their places first, and the others share the rest. */
+    public List<T> trim(List<T> newestFirst, int max, Predicate<T> isImportant) {
+        if (newestFirst.size() <= max) {
+            return List.of();
+        }
+        Map<Boolean, List<T>> groups = newestFirst.stream()
+                .collect(Collectors.partitioningBy(isImportant, Collectors.toCollection(ArrayList::new)));
+        List<T> important = Objects.requireNonNull(groups.get(true));
+        List<T> removed = new ArrayList<>(trim(important, max));
+        removed.addAll(trim(Objects.requireNonNull(groups.get(false)), max - important.size()));
+        newestFirst.removeAll(new HashSet<>(removed));
+        return removed;
     }
 
     /** Orders the indexes: the first of each group, then the second of each, and so on. The newer entry wins a tie. */

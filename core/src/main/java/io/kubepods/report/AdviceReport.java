@@ -1,8 +1,8 @@
 package io.kubepods.report;
 
 import io.kubepods.measure.needs.Basis;
-import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.model.Code;
+import io.kubepods.sizing.ResourceSetting;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

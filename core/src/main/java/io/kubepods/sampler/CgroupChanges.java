@@ -33,9 +33,9 @@ final class CgroupChanges implements CgroupTree.Listener {
 
     void updateNames() {
         if (parts.model.mayNeedNames(parts.pods)) {
-            List<PodState> changed = parts.model.rename(parts.pods);
+            List<PodState> changed = parts.model.refreshNames(parts.pods);
             parts.oomLedger.updateNames(changed);
-            parts.advisor.changed(changed);
+            parts.listener.afterPodsChanged(changed);
         }
     }
 
@@ -54,7 +54,7 @@ final class CgroupChanges implements CgroupTree.Listener {
     @Override
     public void vanished(Cgroup cgroup) {
         parts.readers.readEnd(cgroup, parts.clock.getAsLong());
-        parts.advisor.removed(cgroup, parts.clock.getAsLong());
+        parts.listener.beforeRemoval(cgroup, parts.clock.getAsLong());
         parts.oomLedger.removed(cgroup);
         parts.terminations.removed(cgroup);
         parts.runtimeWatcher.remove(cgroup);

@@ -2,6 +2,7 @@ package io.kubepods.sampler;
 
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomLedger;
+import io.kubepods.ends.oom.OomTotals;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.linux.cgroup.HeapCapacity;
@@ -12,8 +13,8 @@ import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.readers.Extra;
 import io.kubepods.measure.readers.ScrapeReader;
 import io.kubepods.model.kubelet.PodSource;
-import io.kubepods.report.reporter.Forecaster;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -59,6 +60,21 @@ public final class NodeSampler implements AutoCloseable {
         return new SamplerSettings(parts);
     }
 
+    public SamplerView view() {
+        return parts.view;
+    }
+
+    public SamplerListener listener() {
+        return parts.listener;
+    }
+
+    /** The wall clock. A step of that clock shows only after the tick that has noticed it. */
+    public synchronized Instant now() {
+        return parts.terminations
+                .timeAt(parts.clock.getAsLong())
+                .orElseGet(() -> Instant.ofEpochMilli(parts.wallMillis.getAsLong()));
+    }
+
     /** Finds new and removed cgroups, and reads the files that are needed every second. */
     public synchronized void tick() {
         long now = parts.clock.getAsLong();
@@ -72,7 +88,7 @@ public final class NodeSampler implements AutoCloseable {
         parts.terminations.tick(parts.oomHistory, now, parts.wallMillis.getAsLong());
         parts.changes.updateNames();
         parts.runtimeWatcher.tick(now);
-        parts.advisor.tick(now);
+        parts.listener.afterTick(now);
     }
 
     /**
@@ -104,9 +120,9 @@ public final class NodeSampler implements AutoCloseable {
         }
         scrapes.readExtras(extras, now);
         parts.runtimeWatcher.beforeSample(now);
-        Forecaster.update(parts.model, parts.terminations.log());
+
         parts.model.setDiskSpace(parts.diskSpace.get());
-        parts.advisor.update(now);
+        parts.listener.afterSample(now);
         return look.apply(parts.model);
     }
 
@@ -131,6 +147,11 @@ public final class NodeSampler implements AutoCloseable {
     /** Returns what the kernel says about the last OOM kills, the newest first. */
     public synchronized List<OomIncident> ooms() {
         return parts.terminations.log().incidents();
+    }
+
+    /** Returns the OOM counts to export. Call within {@link #sample}. */
+    public synchronized OomTotals oomTotals() {
+        return parts.oomLedger.totals(parts.model.shownSlices());
     }
 
     /** Call after the last tick. Returns the terminations that still wait for more facts. */

@@ -1,6 +1,5 @@
 package io.kubepods.sampler;
 
-import io.kubepods.alert.OpenAlerts;
 import io.kubepods.ends.oom.OomCauseReader;
 import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomLedger;
@@ -19,10 +18,7 @@ import io.kubepods.measure.processes.RuntimeWatcher;
 import io.kubepods.measure.readers.Readers;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.model.kubelet.PodSource;
-import io.kubepods.report.reporter.ProblemTracker;
-import io.kubepods.sizing.Advisor;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -42,17 +38,14 @@ final class Parts {
     final OomCauseReader oomReader;
     final NamespaceCheck namespaces;
     final RuntimeWatcher runtimeWatcher;
-    final Advisor advisor;
-    final ProblemTracker problems;
-    final OpenAlerts alerts;
-    final AlertUpdates alertUpdates;
+    final SamplerView view;
     final CgroupReader cgroups;
     private final PosixFiles posix;
     private final HeapCapacity room;
 
     LongSupplier wallMillis = System::currentTimeMillis;
     Supplier<DiskSpace> diskSpace = () -> DiskSpace.OFF;
-    Supplier<List<String>> impairments = List::of;
+    SamplerListener listener = SamplerListener.NONE;
 
     Parts(
             PosixFiles posix,
@@ -80,10 +73,7 @@ final class Parts {
         namespaces = new NamespaceCheck(cgroupfs, tree, readers.processes());
         RuntimeFinder runtimes = new RuntimeFinder(values, procfs);
         runtimeWatcher = new RuntimeWatcher(values, runtimes, procfs);
-        advisor = new Advisor(model, pods, cgroups, runtimes, terminations.log());
-        problems = new ProblemTracker(pods::find, readers.scrapes()::readForChecks);
-        alerts = new OpenAlerts(pods);
-        alertUpdates = new AlertUpdates(this);
+        view = new SamplerView(model, pods, terminations, cgroups, runtimes, readers.scrapes(), clock);
     }
 
     Status status() {
@@ -106,10 +96,6 @@ final class Parts {
                 cgroups.totals(),
                 readErrors,
                 malformed,
-                oomHistory.lostLogRecords(),
-                model.checkFailures.count(),
-                problems.dropped(),
-                alerts.dropped(),
-                advisor.droppedInstances());
+                oomHistory.lostLogRecords());
     }
 }

@@ -2,10 +2,7 @@ package io.kubepods.sampler;
 
 import io.kubepods.linux.kernel.Inotify;
 import io.kubepods.linux.kernel.KernelLog;
-import io.kubepods.measure.Thresholds;
-import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.measure.storage.DiskSpace;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -18,14 +15,8 @@ public final class SamplerSettings {
         this.parts = parts;
     }
 
-    /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
-    public void adviseWith(AdviceSettings advice, boolean isCacheUseKnown) {
-        parts.advisor.configure(advice, isCacheUseKnown);
-    }
-
-    /** For the pods that set none. */
-    public void useThresholds(Thresholds thresholds) {
-        parts.model.thresholds = thresholds;
+    public void useListener(SamplerListener listener) {
+        parts.listener = listener;
     }
 
     /** Uses inotify so that unchanged cgroups are not read again. */
@@ -41,11 +32,6 @@ public final class SamplerSettings {
     /** @param latest must not block */
     public void useDiskSpace(Supplier<DiskSpace> latest) {
         parts.diskSpace = latest;
-    }
-
-    /** @param current what keeps the agent from doing its work now. It is asked in each scrape, under the sampler's lock */
-    public void alertOnImpairments(Supplier<List<String>> current) {
-        parts.impairments = current;
     }
 
     /** For simulated time, in which a tick waits for its files. */

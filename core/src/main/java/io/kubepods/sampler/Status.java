@@ -29,8 +29,4 @@ public record Status(
         Map<CgroupFile, CgroupReader.Totals> files,
         ErrorCounts readErrors,
         ErrorCounts malformedFiles,
-        long lostLogRecords,
-        long checkFailures,
-        long droppedProblems,
-        long droppedAlerts,
-        long droppedNeeds) {}
+        long lostLogRecords) {}

@@ -1,4 +1,4 @@
-/** Reads this node in ticks and samples. NodeSampler is the agent's entry point to core. */
+/** Reads this node in ticks and samples, and counts. Start at NodeSampler. It knows no advice, problem, alert or report. */
 @NullMarked
 package io.kubepods.sampler;
 

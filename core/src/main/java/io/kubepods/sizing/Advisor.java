@@ -8,9 +8,9 @@ import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.procfs.RuntimeFinder;
+import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.measure.needs.Needs;
-import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,8 @@ public final class Advisor {
     /** By the pod's uid. */
     private Map<String, Result> results = Map.of();
 
+    private List<PodRecommendation> recommendations = List.of();
+
     private long generation;
     private int observed;
     private int growing;
@@ -68,10 +71,11 @@ public final class Advisor {
             PodSource source,
             CgroupReader reader,
             RuntimeFinder runtimes,
-            TerminationLog terminations) {
+            TerminationLog terminations,
+            Function<@Nullable Pod, Thresholds> thresholds) {
         this.model = model;
         this.source = source;
-        this.reader = new NeedsReader(model, reader, runtimes);
+        this.reader = new NeedsReader(model, reader, runtimes, thresholds);
         this.terminations = terminations;
         kills = new KnownKills(model, terminations);
     }
@@ -150,9 +154,26 @@ public final class Advisor {
             kills.update(incidents);
         }
         List<PodRecommendation> all = new Round(isOfAll, now).recommendAll();
-        if (!all.equals(model.recommendations())) {
-            model.setRecommendations(all);
+        if (!all.equals(recommendations)) {
+            recommendations = all;
         }
+    }
+
+    /** Returns the same list as long as no value changes. It includes some pods without a cgroup. */
+    public List<PodRecommendation> recommendations() {
+        return recommendations;
+    }
+
+    /** The recommendations for the pod's containers, also for those that do not run now. */
+    public List<Recommendation> ofContainers(PodState state) {
+        Pod pod = state.pod();
+        Result result = results.get(pod == null ? state.uid() : pod.uid());
+        PodRecommendation advice = result == null ? null : result.recommendation;
+        return advice == null
+                ? List.of()
+                : advice.containers().stream()
+                        .filter(each -> !each.isOfShortRuns())
+                        .toList();
     }
 
     /**
@@ -163,7 +184,9 @@ public final class Advisor {
      */
     public Fix fix(Field field, String namespace, String name, @Nullable Pod pod, boolean mayEstimate) {
         PodSpec spec = pod == null ? PodSpec.NONE : pod.info().spec();
-        Optional<PodRecommendation> advice = Optional.ofNullable(model.recommendation(namespace, name));
+        Optional<PodRecommendation> advice = recommendations.stream()
+                .filter(each -> each.pod().equals(name) && each.namespace().equals(namespace))
+                .findFirst();
         Fix fix = advice.flatMap(each -> Fix.from(each, field, spec)).orElse(null);
         if (fix == null && pod != null && mayEstimate && Fix.canEstimate(field, spec)) {
             fix = new PodAdvisor(model, reader, kills, room).estimate(field, pod, updatedAt);
@@ -226,10 +249,10 @@ public final class Advisor {
             model.shownContainers()
                     .forEach(each -> running.computeIfAbsent(each.pod(), pod -> new ArrayList<>())
                             .add(each));
-            running.forEach((state, containers) -> state.setRecommendation(add(
+            running.forEach((state, containers) -> add(
                     Objects.requireNonNullElseGet(
                             state.pod(), () -> new Pod(state.uid(), "", state.name(), Map.of(), Pod.Info.UNKNOWN)),
-                    containers)));
+                    containers));
             for (Pod pod : withoutCgroup()) {
                 if (!hasResizedSuccessor(pod)
                         && advisedLike(pod)
@@ -241,7 +264,7 @@ public final class Advisor {
             return byName.values().stream().filter(Objects::nonNull).toList();
         }
 
-        /** Reports find a recommendation by the pod's name. One for the old limits could lower the new ones. */
+        /** True if a pod with the same name has other resources. Reports look advice up by name, so that for the old pod could lower the new limits. */
         private boolean hasResizedSuccessor(Pod pod) {
             return advisedLike(pod)
                     .anyMatch(other -> other.name().equals(pod.name())
@@ -271,7 +294,7 @@ public final class Advisor {
             return advised.getOrDefault(WorkloadId.of(pod), List.of()).stream();
         }
 
-        private @Nullable PodRecommendation add(Pod pod, List<ContainerState> running) {
+        private void add(Pod pod, List<ContainerState> running) {
             WorkloadId workload = WorkloadId.of(pod);
             Inputs inputs = new Inputs(
                     pod,
@@ -288,7 +311,6 @@ public final class Advisor {
             results.put(pod.uid(), result);
             advised.computeIfAbsent(workload, unused -> new ArrayList<>()).add(pod);
             byName.putIfAbsent(pod.namespace() + "/" + pod.name(), result.recommendation);
-            return result.recommendation;
         }
     }
 }

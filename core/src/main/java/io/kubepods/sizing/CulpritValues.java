@@ -2,14 +2,13 @@ package io.kubepods.sizing;
 
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Resource;
-import io.kubepods.measure.needs.ResourceSetting;
-import io.kubepods.measure.needs.ResourceSetting.Change;
 import io.kubepods.model.kubelet.Resources;
+import io.kubepods.sizing.ResourceSetting.Change;
 import java.util.List;
 
 /** The settings that keep a container from taking so much of its node. */
 public final class CulpritValues {
-    /** Without a request, Kubernetes would make it as high as the limit. */
+    /** The request for a container that has none. Otherwise Kubernetes would set the request to the new limit. */
     private static final long SMALL_CPU_REQUEST = 10;
 
     private CulpritValues() {}

@@ -14,7 +14,7 @@ import io.kubepods.model.runtime.Heap;
 public final class FirstEstimate {
     private static final long LEAST_MEMORY_STEP = 100L << 20;
 
-    /** Above this limit, twice as much may fit no node. */
+    /** A higher limit rises by this amount, or by half if that is more, because twice as much may fit no node. */
     private static final long LARGEST_DOUBLED_MEMORY = 8L << 30;
 
     private FirstEstimate() {}

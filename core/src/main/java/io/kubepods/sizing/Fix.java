@@ -3,10 +3,7 @@ package io.kubepods.sizing;
 import static java.util.Objects.requireNonNullElse;
 
 import io.kubepods.measure.needs.Needs;
-import io.kubepods.measure.needs.PodRecommendation;
-import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.needs.Resource;
-import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.measure.node.NodeState;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;

@@ -26,7 +26,9 @@ import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.runtime.RuntimeFacts;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Needs} of one instance of a container, with what only its processes and its pod's cgroup show. */
 final class NeedsReader {
@@ -38,11 +40,17 @@ final class NeedsReader {
     private final NodeModel model;
     private final CgroupReader reader;
     private final RuntimeFinder runtimes;
+    private final Function<@Nullable Pod, Thresholds> thresholdsOf;
     private final CgroupSample sample = new CgroupSample();
     private AdviceSettings settings = AdviceSettings.DEFAULT;
     private boolean isCacheUseKnown = true;
 
-    NeedsReader(NodeModel model, CgroupReader reader, RuntimeFinder runtimes) {
+    NeedsReader(
+            NodeModel model,
+            CgroupReader reader,
+            RuntimeFinder runtimes,
+            Function<@Nullable Pod, Thresholds> thresholdsOf) {
+        this.thresholdsOf = thresholdsOf;
         this.model = model;
         this.reader = reader;
         this.runtimes = runtimes;
@@ -80,7 +88,7 @@ final class NeedsReader {
     /** True if a CPU limit keeps delaying the container. All throttling makes a job take longer. */
     boolean isHeldBack(ContainerState container) {
         Pod pod = container.pod().pod();
-        double threshold = model.thresholds.of(pod).delay().toMillis() / 1e3;
+        double threshold = thresholdsOf.apply(pod).delay().toMillis() / 1e3;
         return Advisor.isJob(pod)
                 || Stream.of(container.cpu().ownDelay(), container.cpu().delayByPod())
                         .filter(Objects::nonNull)
@@ -88,7 +96,7 @@ final class NeedsReader {
                                 delay -> delay.isAtLimit() || new DelayedMinutes(delay.minutes(), threshold).recurs());
     }
 
-    /** The pod's cgroup has seen the container's last second too. */
+    /** Reads the pod's cgroup for a container that has ended, because that has counted the container's last second too. */
     Needs ofEnded(ContainerState container, boolean isJob, long now) {
         MemoryObserver memory = container.observer().memory();
         Cgroup pod = container.pod().cgroup();
@@ -132,7 +140,7 @@ final class NeedsReader {
         RuntimeFacts runtime = Objects.requireNonNullElse(container.runtimeFacts(), RuntimeFacts.UNKNOWN);
         observer.setHeapFixed(RuntimeNeeds.hasFixedHeap(runtime)
                 && !spec.container(container.name()).isMemoryLimitInEnv());
-        // Containers that share the pod's resources need no floor each.
+        // The lowest values do not apply to containers that share the pod's resources.
         AdviceSettings own = spec.resources() == null
                 ? settings
                 : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
@@ -160,7 +168,7 @@ final class NeedsReader {
         if (container.forecast() != null && container.forecast().isWarning()) {
             return measured.withAmount(Math.min(measured.amount(), now)); // a margin would soon be used up
         }
-        Thresholds thresholds = model.thresholds.of(container.pod().pod());
+        Thresholds thresholds = thresholdsOf.apply(container.pod().pod());
         if (thresholds.memory() >= Thresholds.DEFAULT.memory()) {
             return measured;
         }
@@ -176,7 +184,7 @@ final class NeedsReader {
         double delay = cpu.contentionDelay().recurringSeconds();
         Pod pod = container.pod().pod();
         boolean matters =
-                delay >= ContentionDelay.threshold(model.thresholds.of(pod).delay()) && !Advisor.isJob(pod);
+                delay >= ContentionDelay.threshold(thresholdsOf.apply(pod).delay()) && !Advisor.isJob(pod);
         double bursts = cpu.burstCores() > 0 ? cpu.burstCores() : cpu.recentBurstCores();
         return new CpuShortfall(isHeldBack ? container.throttledAt() : 0, bursts, cpu.isAtLimit(), matters ? delay : 0);
     }
@@ -189,7 +197,7 @@ final class NeedsReader {
                 Resource.MEMORY.amounts(Resource.MEMORY.limit(spec.podLevel())).replacedBy(own.limits()));
     }
 
-    /** Files in tmpfs stay charged to the pod after their writer has ended. In the next pod, any of its containers may write them. Unlike
+    /** True if the pod has files in tmpfs whose writer has ended. In the next pod, any of its containers may write them. Unlike
      * {@code UnattributedMemory}, this needs no file that only some profiles read. */
     private static boolean hasLeftovers(ContainerState container, CgroupSample ofPod) {
         long own = container.pod().containers().stream()

@@ -5,7 +5,6 @@ import static io.kubepods.model.kubelet.Quantities.ABSENT;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Needs;
-import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the recommendation for one pod from its running containers, ended instances and OOM kills. */
 final class PodAdvisor {
-    /** The restarts from which a replica keeps the others from being lowered. */
+    /** After this many restarts, a replica gets advice before it was observed. That keeps the other replicas from being lowered. */
     private static final int CRASH_LOOP = 3;
 
     private final NodeModel model;
@@ -135,7 +134,8 @@ final class PodAdvisor {
         Needs needs = container == null || limit <= 0
                 ? Needs.UNKNOWN
                 : reader.ofRunning(container, true, now).onlyRaisedLimit(field.resource(), limit);
-        // Each short run would give another value.
+        // A container that keeps ending while throttled gets the first estimate, because each short run would measure
+        // another value.
         boolean endsThrottled = field.resource() == Resource.CPU
                 && limit > 0
                 && kills.hasEndedWhileThrottled(pod, Objects.requireNonNullElse(field.container(), ""));
@@ -169,7 +169,7 @@ final class PodAdvisor {
         return needs;
     }
 
-    /** Pods of one job may differ, like Spark's driver and executors. */
+    /** The names of its containers. They can differ between the pods of one job, as between Spark's driver and executors. */
     static List<String> names(Pod pod) {
         return pod.info().spec().allContainers().map(ContainerSpec::name).toList();
     }

@@ -9,12 +9,7 @@ import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Basis.Kind;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.Needs.Need;
-import io.kubepods.measure.needs.PodRecommendation;
-import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.needs.Resource;
-import io.kubepods.measure.needs.ResourceSetting;
-import io.kubepods.measure.needs.ResourceSetting.Change;
-import io.kubepods.measure.needs.SideEffect;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.OomScoreAdj;
 import io.kubepods.model.kubelet.PodResources;
@@ -23,6 +18,7 @@ import io.kubepods.model.kubelet.QosClass;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.kubelet.Workload;
+import io.kubepods.sizing.ResourceSetting.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -133,7 +129,7 @@ public final class PodSizer {
         return !isEqual(resources, resource) && (resource == CPU || isEqual(resources, CPU));
     }
 
-    /** Rounding alone raises nothing, and the node's size lowers nothing. */
+    /** Rounds a need and caps it at the node's size. Neither step alone changes the current value. */
     private static Need fit(Need need, long rounded, long now, long most) {
         if (need.amount() <= now) {
             return need.amount() == ABSENT ? need : need.withAmount(Math.min(rounded, now));
@@ -273,7 +269,7 @@ public final class PodSizer {
                 .toList();
     }
 
-    /** A container's own CPU limit may hide how much it needs of the pod's. */
+    /** The next value for the pod's limit. Takes a first estimate unless the container's need is known, because its own limit may hide that need. */
     private static long nextPodLimit(Resource resource, Need ofContainer, long now) {
         boolean isKnown = ofContainer.amount() > now || ofContainer.basis().kind() == Kind.NODE_SIZE;
         return now == ABSENT || (resource == CPU && isKnown) ? ofContainer.amount() : FirstEstimate.of(resource, now);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Bounds the CPU limit of a container that never catches up. Such a container may use any limit in full, and make its neighbours wait. */
 final class SpareCpu {
-    /** Of the node's CPUs. The rest is for the neighbours' bursts, and for system services. */
+    /** A higher limit may fill this share of the node's CPUs. The rest is for the neighbours' bursts, and for system services. */
     private static final double HIGHEST_USE = 0.75;
 
     private SpareCpu() {}
@@ -46,7 +46,7 @@ final class SpareCpu {
                 needs.observed());
     }
 
-    /** The replicas on this node share it, because all of them get the new limit. Batch work can wait. */
+    /** The CPU that the node can spare for one replica. Its replicas here share that, because all get the new limit. Batch work of others does not count. */
     private static long spare(NodeModel model, Pod pod, String container, long allocatable) {
         double left = HIGHEST_USE * allocatable;
         int replicas = 0;

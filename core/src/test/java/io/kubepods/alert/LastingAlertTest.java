@@ -3,7 +3,7 @@ package io.kubepods.alert;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.diagnosis.Alert;
-import io.kubepods.diagnosis.Course;
+import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Trigger;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class LastingAlertTest {
     private static final Harm.Lasting HARM = new Harm.Lasting(
-            Trigger.after(Alert.RECLAIMING, 4), AlertLabels.ofNode(Alert.RECLAIMING, "", ""), 50, Course.UNKNOWN);
+            Trigger.afterMinutes(Alert.RECLAIMING, 4),
+            AlertLabels.ofNode(Alert.RECLAIMING, "", ""),
+            50,
+            ProblemHistory.UNKNOWN);
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

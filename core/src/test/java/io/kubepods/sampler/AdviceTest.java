@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.measure.needs.Basis;
@@ -153,12 +154,12 @@ class AdviceTest extends NodeScenario {
     void aRuntimeThatStartsLateIsFoundByItsMemory(String name, AdaptiveRuntime expected) {
         node.init(API, 70, "sh");
         run(610, 1_000);
-        new Reports(node.sampler).advice();
+        Diagnosed.reports(node.sampler).advice();
         assertEquals(null, observer.runtime());
         node.init(API, 70, name);
         memory(300, 10);
         run(70, 1_000);
-        new Reports(node.sampler).advice();
+        Diagnosed.reports(node.sampler).advice();
         assertEquals(expected, observer.runtime());
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
@@ -187,11 +188,10 @@ class ContentionDelayTest extends NodeScenario {
             second(400, 400);
             calm(29);
         }
-        return new Reports(node.sampler)
-                .node().containers().stream()
-                        .flatMap(row -> row.problems().stream())
-                        .filter(each -> each.id().equals("cpu_contention"))
-                        .toList();
+        return Diagnosed.reports(node.sampler).node().containers().stream()
+                .flatMap(row -> row.problems().stream())
+                .filter(each -> each.id().equals("cpu_contention"))
+                .toList();
     }
 
     @Test

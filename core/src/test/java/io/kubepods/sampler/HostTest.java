@@ -7,6 +7,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.linux.cgroup.CgroupFile;
@@ -114,12 +115,11 @@ class HostTest extends NodeScenario {
                     "   8       0 sda 0 0 0 0 " + all * second + " 0 " + 2_048L * all * second + " 0 0 "
                             + 10L * busy * second + " 0\n");
         });
-        String line = new Reports(node.sampler)
-                .node().containers().stream()
-                        .filter(row -> row.podPath().equals("shop/db"))
-                        .map(row -> ProblemLine.of(row.problems().get(0)))
-                        .findFirst()
-                        .orElseThrow();
+        String line = Diagnosed.reports(node.sampler).node().containers().stream()
+                .filter(row -> row.podPath().equals("shop/db"))
+                .map(row -> ProblemLine.of(row.problems().get(0)))
+                .findFirst()
+                .orElseThrow();
         assertTrue(("db io_wait: " + line).startsWith(WAITS + rest), line);
         assertEquals(Map.of(), node.errors());
     }

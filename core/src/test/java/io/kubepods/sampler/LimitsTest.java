@@ -8,6 +8,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
@@ -89,8 +90,12 @@ class LimitsTest extends NodeScenario {
         node.write(APP, "cgroup.threads", "0\n".repeat(alive));
         node.write(APP, "cgroup.stat", "nr_descendants " + children + "\n");
         node.problems();
-        Problem worst =
-                new Reports(node.sampler).node().containers().get(0).problems().get(0);
+        Problem worst = Diagnosed.reports(node.sampler)
+                .node()
+                .containers()
+                .get(0)
+                .problems()
+                .get(0);
         FactsText.assertVerdict(expected, FactsText.line(worst));
     }
 

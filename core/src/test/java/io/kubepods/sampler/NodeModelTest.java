@@ -489,7 +489,7 @@ class NodeModelTest extends NodeScenario {
     private Set<String> containersWithOoms() {
         return node.sample(model -> {
             Set<String> names = new HashSet<>();
-            new Reports(node.sampler)
+            node.sampler
                     .oomTotals()
                     .containers()
                     .forEach(series -> names.add("/" + series.pod() + "/" + series.container()));

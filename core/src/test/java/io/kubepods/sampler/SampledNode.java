@@ -1,5 +1,6 @@
 package io.kubepods.sampler;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.OpenDescriptors;
 import io.kubepods.SimulatedNode;
 import io.kubepods.linux.cgroup.HeapCapacity;
@@ -208,14 +209,13 @@ public final class SampledNode extends SimulatedNode implements PodSource {
     /** Returns the container, id and title of each problem that the node's report has. */
     public List<String> problems() {
         sample(model -> model);
-        return new Reports(sampler)
-                .node().containers().stream()
-                        .flatMap(row -> row.problems().stream())
-                        .map(each -> Objects.requireNonNullElse(each.container(), "pod") + " " + each.id() + ": "
-                                + each.title())
-                        .distinct()
-                        .sorted()
-                        .toList();
+        return Diagnosed.reports(sampler).node().containers().stream()
+                .flatMap(row -> row.problems().stream())
+                .map(each ->
+                        Objects.requireNonNullElse(each.container(), "pod") + " " + each.id() + ": " + each.title())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns the exported containers by name. */

@@ -8,17 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.measure.needs.Basis;
-import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.needs.Resource;
-import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.PodText;
 import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
+import io.kubepods.sizing.Recommendation;
+import io.kubepods.sizing.ResourceSetting;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -202,7 +203,10 @@ class SharedCpuLimitTest extends NodeScenario {
             node.clock.advanceSeconds(5);
             node.tick();
         }
-        return container("api").pod().recommendations().get(0);
+        return Diagnosed.of(node.sampler)
+                .advisor()
+                .ofContainers(container("api").pod())
+                .get(0);
     }
 
     private static List<ResourceSetting> raisedTo(long millis, Basis.Kind reason) {
@@ -286,6 +290,10 @@ class SharedCpuLimitTest extends NodeScenario {
         assertTrue(node.problems().toString().contains("although it is a sidecar"));
         node.remove(API);
         node.ticks(5);
-        assertEquals(List.of(), container("log").pod().recommendations());
+        assertEquals(
+                List.of(),
+                Diagnosed.of(node.sampler)
+                        .advisor()
+                        .ofContainers(container("log").pod()));
     }
 }

@@ -7,6 +7,7 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.measure.Thresholds;
 import io.kubepods.report.OngoingProblem.Level;
 import java.time.Duration;
@@ -69,11 +70,10 @@ class ThrottleDelayTest extends NodeScenario {
     }
 
     private String verdict() {
-        return new Reports(node.sampler)
-                .node().containers().stream()
-                        .flatMap(row -> row.problems().stream())
-                        .map(each -> Level.of(each.severity()) + " " + each.container() + ": " + each.title())
-                        .collect(Collectors.joining("; "));
+        return Diagnosed.reports(node.sampler).node().containers().stream()
+                .flatMap(row -> row.problems().stream())
+                .map(each -> Level.of(each.severity()) + " " + each.container() + ": " + each.title())
+                .collect(Collectors.joining("; "));
     }
 
     @ParameterizedTest
@@ -116,7 +116,7 @@ class ThrottleDelayTest extends NodeScenario {
 
     @Test
     void theThresholdCanBeSet() {
-        node.sampler.settings().useThresholds(new Thresholds(Duration.ofSeconds(2), 0.95));
+        Diagnosed.of(node.sampler).useThresholds(new Thresholds(Duration.ofSeconds(2), 0.95));
         create();
         bursts(10);
         assertEquals("INFO api: its CPU limit of 200m delays work by up to about 1.5 s", verdict());

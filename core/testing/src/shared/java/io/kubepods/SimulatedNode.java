@@ -8,6 +8,7 @@ import io.kubepods.linux.kernel.KernelLog;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.verdicts.Diagnostics;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Queue;
@@ -101,6 +102,7 @@ public class SimulatedNode extends PlainNode {
             NodeSampler sampler = new NodeSampler(posix, files, directories, cgroupfs, procfs, pods, nanos, room);
             sampler.settings().useWallClock(clock::millis);
             sampler.settings().readCommandLinesOn(Runnable::run);
+            Diagnostics.attachTo(sampler);
             return sampler;
         }
     }

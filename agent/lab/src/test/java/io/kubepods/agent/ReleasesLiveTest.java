@@ -348,7 +348,7 @@ class ReleasesLiveTest {
 
     /** The demo has ends of every kind, but keeps no state itself. */
     private static void writeStateOfDemo(StateFile file) throws IOException {
-        try (Sources demo = new Sources(Fixtures.demoConfig())) {
+        try (Sources demo = Agent.open(Fixtures.demoConfig())) {
             new SavedState(demo.sampler).markUnsaved();
             assertTrue(file.write(
                     new StateFile.State(

@@ -33,7 +33,7 @@ final class Explain {
                 NodeSampler sampler = node.sampler()) {
             node.awaitNames();
             settle(sampler);
-            return PodSearch.explain(sampler, pod);
+            return PodSearch.explain(node.diagnostics(), pod);
         }
     }
 

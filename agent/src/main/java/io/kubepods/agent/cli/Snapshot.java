@@ -16,7 +16,7 @@ public final class Snapshot {
         try (LocalNode node = launcher.open(config);
                 NodeSampler sampler = node.sampler()) {
             node.awaitNames();
-            Format.TEXT.write(new NodeMetrics(sampler, config.metrics()), out);
+            Format.TEXT.write(new NodeMetrics(node.diagnostics(), config.metrics()), out);
             out.flush();
         }
     }

@@ -4,7 +4,6 @@ import io.kubepods.agent.view.TopText;
 import io.kubepods.linux.kernel.TerminalSize;
 import io.kubepods.report.NodeReport;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
 
@@ -18,13 +17,13 @@ final class Top {
     static void byItself(Launcher launcher, Config config, boolean once, PrintStream out) throws Exception {
         try (LocalNode node = launcher.open(config);
                 NodeSampler sampler = node.sampler()) {
-            node.deleteDemoAtExit();
+            node.deleteFilesAtExit();
             node.awaitNames();
             node.tick();
             Explain.settle(sampler);
             Callable<NodeReport> view = () -> {
                 node.tick();
-                return new Reports(sampler).node();
+                return node.diagnostics().reports().node();
             };
             show(config.demo() ? "" : Explain.NO_HISTORY + "\n", view, once, out);
         }

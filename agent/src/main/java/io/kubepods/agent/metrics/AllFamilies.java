@@ -20,6 +20,7 @@ public final class AllFamilies {
                         AlertFamilies.of(Map.of()),
                         ProblemFamilies.ALL,
                         ContainerFamilies.all(true),
+                        ProblemFamilies.GROWTH,
                         AdviceFamilies.CONTAINERS,
                         OomFamilies.CONTAINERS,
                         PodFamilies.ALL,

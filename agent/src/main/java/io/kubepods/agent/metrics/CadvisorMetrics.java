@@ -14,7 +14,6 @@ import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.readers.Extra;
 import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.SavedState;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.lang.ref.SoftReference;
@@ -78,7 +77,7 @@ public final class CadvisorMetrics implements MetricSource {
             table.collect(rows.all, scrape);
             withoutPods.collect(rows.withoutPods, scrape);
             machine.collect(model.node(), scrape);
-            oomTable.collect(ooms.series(model, new Reports(sampler).oomTotals().all()), scrape);
+            oomTable.collect(ooms.series(model, sampler.oomTotals().all()), scrape);
             interfaces.collect(model.shownInterfaces(), scrape);
             return model;
         });

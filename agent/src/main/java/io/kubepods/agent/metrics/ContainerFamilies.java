@@ -2,7 +2,6 @@ package io.kubepods.agent.metrics;
 
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.MetricUnits;
-import io.kubepods.diagnosis.checks.memory.MemoryGrows;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.SwapEvents;
@@ -10,11 +9,11 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.Finding;
-import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.throttling.Delay;
 import io.kubepods.measure.throttling.TickHistogram;
 import io.kubepods.model.kubelet.Pod;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -124,29 +123,12 @@ final class ContainerFamilies {
         all.pressure();
     }
 
-    private static void timeToLimit(CgroupFamilies<ContainerState> all) {
-        all.add("kubepods_container_memory_time_to_limit_seconds", "limit")
-                .help(
-                        "Time until the container's memory reaches this limit, if it keeps growing as it does. No series"
-                                + " unless it has the problem memory_grows. A leak that has already caused an OOM kill has none.");
-        for (Forecast.Limit limit : Forecast.Limit.values()) {
-            all.with(limit.name().toLowerCase(Locale.ROOT), container -> {
-                Forecast forecast = container.forecast();
-                return forecast != null
-                                && MemoryGrows.isNews(forecast, container.pod().pod())
-                                && forecast.room().limit() == limit
-                        ? (double) forecast.secondsLeft()
-                        : Double.NaN;
-            });
-        }
-    }
-
     private static void memory(CgroupFamilies<ContainerState> all) {
         all.memoryUsage();
         all.single("kubepods_container_memory_peak_bytes", CgroupFile.MEMORY_PEAK)
                 .help("Highest memory usage of the container so far (memory.peak).");
         all.memoryLimit(container -> container.limit(CgroupFile.MEMORY_MAX));
-        timeToLimit(all);
+
         all.memoryHigh(container -> container.limit(CgroupFile.MEMORY_HIGH));
         all.single("kubepods_container_memory_low_bytes", CgroupFile.MEMORY_LOW)
                 .help("Memory of the container that is reclaimed only if no unprotected memory is left (memory.low).");
@@ -253,5 +235,15 @@ final class ContainerFamilies {
         InitProcess init = container.init();
         long number = init == null ? Value.ABSENT : value.applyAsLong(init); // may be negative
         return number == Value.ABSENT ? Double.NaN : number;
+    }
+
+    static Labels labels(ContainerState container) {
+        return Labels.of(
+                "container",
+                container.name(),
+                "namespace",
+                container.pod().namespace(),
+                "pod",
+                container.pod().name());
     }
 }

@@ -2,179 +2,42 @@ package io.kubepods.agent.metrics;
 
 import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.metrics.exposition.Scrape;
-import io.kubepods.agent.metrics.exposition.Table;
-import io.kubepods.alert.OpenAlert;
-import io.kubepods.diagnosis.Catalogue;
-import io.kubepods.diagnosis.Trait;
-import io.kubepods.ends.oom.OomSeries;
-import io.kubepods.ends.oom.OomTotals;
-import io.kubepods.ends.termination.TerminationCount;
-import io.kubepods.ends.termination.TerminationLog;
-import io.kubepods.measure.node.ContainerState;
-import io.kubepods.measure.node.NodeState;
-import io.kubepods.measure.node.PodState;
-import io.kubepods.measure.node.SliceState;
 import io.kubepods.measure.readers.Extra;
-import io.kubepods.report.OngoingProblem;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
-import io.prometheus.metrics.model.snapshots.Labels;
-import java.util.EnumSet;
-import java.util.List;
+import io.kubepods.verdicts.Diagnostics;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Metrics of the node and its containers, pods and slices. All values belong to one moment: the sampler reads every
- * file and does not change the model while it is collected.
- *
- * <pre>
- * kubepods_container_memory_usage_bytes{container="api",namespace="shop",pod="order-api-0"} 1.70917888E8
- * kubepods_pod_memory_usage_bytes{namespace="shop",pod="order-api-0"} 1.71307008E8
- * kubepods_slice_memory_usage_bytes{slice="burstable"} 1.844633600E9
- * </pre>
- */
+/** The metrics of one sample of the node: first the kernel's numbers, and then the verdicts. */
 public final class NodeMetrics implements MetricSource {
     private final NodeSampler sampler;
-    private final Reports reports;
-    private final Table<ContainerState> containers;
-    private final AdviceFamilies advice;
-    private final Table<PodState> pods;
-    private final OwnerFamilies owners;
-    private final Table<SliceState> slices;
-    private final Table<OomSeries> containerOoms;
-    private final Table<OomSeries> podOoms;
-    private final Table<OomTotals.Slice> sliceOoms;
-    private final Table<TerminationCount> terminations;
-    private final Table<TerminationCount> evictions;
-    private final Table<OngoingProblem> problems;
-    private final Table<List<OngoingProblem>> problemCount;
-    private final Table<OpenAlert> alerts;
-    private final Table<NodeState> node;
-    private final MetricSettings settings;
-    private final boolean namesProcesses;
+    private final KernelMetrics kernel;
+    private final VerdictMetrics verdicts;
 
-    private record Revision(Object subject, int number) {}
-
-    public NodeMetrics(NodeSampler sampler) {
-        this(sampler, MetricSettings.DEFAULT);
+    public NodeMetrics(Diagnostics diagnostics) {
+        this(diagnostics, MetricSettings.DEFAULT);
     }
 
-    public NodeMetrics(NodeSampler sampler, MetricSettings settings) {
-        this(sampler, settings, true);
+    public NodeMetrics(Diagnostics diagnostics, MetricSettings settings) {
+        this(diagnostics, settings, true);
     }
 
     /** @param namesProcesses false to leave out exemplars, which name killed processes */
-    public NodeMetrics(NodeSampler sampler, MetricSettings settings, boolean namesProcesses) {
-        this.namesProcesses = namesProcesses;
-        this.sampler = sampler;
-        reports = new Reports(sampler);
-        advice = new AdviceFamilies(settings);
-        owners = new OwnerFamilies(sampler, settings);
-        this.settings = settings;
-        containers = settings.table(
-                ContainerFamilies.all(settings.has("kubepods_container_cpu_throttle_tick_ratio")),
-                container -> Labels.of(
-                        "container",
-                        container.name(),
-                        "namespace",
-                        container.pod().namespace(),
-                        "pod",
-                        container.pod().name()),
-                container -> new Revision(container, container.pod().revision()));
-        slices = settings.table(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));
-        containerOoms = settings.table(
-                OomFamilies.CONTAINERS,
-                ooms -> Labels.of("container", ooms.container(), "namespace", ooms.namespace(), "pod", ooms.pod()),
-                ooms -> ooms);
-        podOoms = settings.table(
-                OomFamilies.PODS, ooms -> Labels.of("namespace", ooms.namespace(), "pod", ooms.pod()), ooms -> ooms);
-        sliceOoms = settings.table(OomFamilies.SLICES, slice -> Labels.of("slice", slice.label()));
-        terminations =
-                settings.table(TerminationFamilies.CONTAINERS, TerminationFamilies::labels, TerminationCount::key);
-        evictions = settings.table(TerminationFamilies.PODS, TerminationFamilies::labels);
-        problems = settings.table(ProblemFamilies.ALL, ProblemFamilies::labels, problem -> problem);
-        problemCount = settings.table(ProblemFamilies.NODE, all -> Labels.EMPTY);
-        alerts = settings.table(AlertFamilies.of(settings.podLabels()), AlertFamilies::labels);
-        node = settings.table(NodeFamilies.ALL, state -> Labels.EMPTY);
-        pods = settings.table(
-                Stream.of(PodFamilies.ALL, PodFamilies.labels(settings.podLabels()))
-                        .flatMap(List::stream)
-                        .toList(),
-                pod -> Labels.of("namespace", pod.namespace(), "pod", pod.name()),
-                pod -> new Revision(pod, pod.revision()));
+    public NodeMetrics(Diagnostics diagnostics, MetricSettings settings, boolean namesProcesses) {
+        sampler = diagnostics.sampler();
+        kernel = new KernelMetrics(sampler, settings, namesProcesses);
+        verdicts = new VerdictMetrics(diagnostics, settings);
     }
 
     @Override
     public void collect(Scrape scrape) {
-        sampler.sample(extras(scrape), model -> {
-            OomExemplars found = new OomExemplars(namesProcesses ? sampler.ooms() : List.of());
-            Table.@Nullable Exemplars<OomSeries> exemplars = found.isEmpty() ? null : found::of;
-            OomTotals ooms = reports.oomTotals();
-            containers.collect(model.shownContainers(), scrape);
-            advice.collect(model.recommendations(), scrape);
-            containerOoms.collect(ooms.containers(), exemplars, scrape);
-            pods.collect(model.shownPods(), scrape);
-            owners.collect(model.shownPods(), scrape);
-            podOoms.collect(ooms.pods(), exemplars, scrape);
-            TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
-            terminations.collect(ends.containers(), scrape);
-            evictions.collect(ends.evictions(), scrape);
-            boolean wantsAlerts = alerts.has(scrape, name -> true);
-            if (wantsProblems(scrape) || wantsAlerts) {
-                List<OngoingProblem> ongoing = problems();
-                problems.collect(ongoing, scrape);
-                problemCount.collect(List.of(ongoing), scrape);
-            }
-            if (wantsAlerts) {
-                alerts.collect(reports.alerts(), scrape);
-            }
-            slices.collect(model.shownSlices(), scrape);
-            sliceOoms.collect(ooms.slices(), scrape);
-            node.collect(model.node(), scrape);
-            return model;
-        });
-    }
-
-    private boolean wantsProblems(Scrape scrape) {
-        return problems.has(scrape, name -> true) || problemCount.has(scrape, name -> true);
-    }
-
-    private boolean readsNetwork() {
-        return !settings.disabled().contains(MetricGroup.NETWORK);
-    }
-
-    /** Without the network's metrics only reports read its counters, so they may be hours old. */
-    private List<OngoingProblem> problems() {
-        List<OngoingProblem> all = reports.problems();
-        return readsNetwork()
-                ? all
-                : all.stream()
-                        .filter(each -> !Catalogue.has(each.id(), Trait.OF_NETWORK))
-                        .toList();
-    }
-
-    private Set<Extra> extras(Scrape scrape) {
-        Set<Extra> extras = EnumSet.noneOf(Extra.class);
-        if (containers.has(scrape, name -> name.endsWith("_oom_rank"))) {
-            extras.add(Extra.PROCESSES);
-        }
-        if (containers.has(
-                scrape,
-                name -> name.contains("_pressure_") && settings.profile().hasAllOf(name))) {
-            extras.add(Extra.PRESSURE);
-        }
-        if (containers.has(scrape, name -> name.contains("_swap_events_"))) {
-            extras.add(Extra.SWAP_EVENTS);
-        }
-        if (pods.has(scrape, name -> name.contains("_unattributed_memory_"))) {
-            extras.add(Extra.SANDBOX_MEMORY);
-        }
-        if (pods.has(scrape, name -> name.contains("_tcp_") || name.endsWith("_sockets"))
-                || (wantsProblems(scrape) && readsNetwork())) {
+        Set<Extra> extras = kernel.extras(scrape);
+        if (verdicts.needsConnections(scrape)) {
             extras.add(Extra.CONNECTIONS);
         }
-        return extras;
+        sampler.sample(extras, model -> {
+            kernel.collect(model, scrape);
+            verdicts.collect(model, scrape);
+            return model;
+        });
     }
 }

@@ -9,7 +9,6 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,7 +83,7 @@ final class OwnerFamilies {
         Map<List<String>, Pod> byName = new LinkedHashMap<>();
         terminations.stream()
                 .map(Termination::podUid)
-                .flatMap(uid -> Stream.ofNullable(new Reports(sampler).pod(uid)))
+                .flatMap(uid -> Stream.ofNullable(sampler.view().pods().find(uid)))
                 .forEach(pod -> byName.putIfAbsent(List.of(pod.namespace(), pod.name()), pod));
         running.forEach(pod -> byName.remove(List.of(pod.namespace(), pod.name())));
         return List.copyOf(byName.values());

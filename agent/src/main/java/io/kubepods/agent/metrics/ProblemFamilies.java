@@ -1,10 +1,15 @@
 package io.kubepods.agent.metrics;
 
+import static java.util.Objects.requireNonNull;
+
 import io.kubepods.agent.metrics.exposition.Families;
 import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.measure.growth.Forecast;
+import io.kubepods.measure.node.ContainerState;
 import io.kubepods.report.OngoingProblem;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The diagnosis.
@@ -30,7 +35,25 @@ final class ProblemFamilies {
             .help("Number of series of kubepods_container_problem. 0 shows that the agent has looked for problems.")
             .toList();
 
+    /** For the containers whose forecast {@link MemoryGrows#isNews is a problem}. */
+    static final List<Family<ContainerState>> GROWTH = growth();
+
     private ProblemFamilies() {}
+
+    private static List<Family<ContainerState>> growth() {
+        Families<ContainerState> all = new Families<>();
+        all.add("kubepods_container_memory_time_to_limit_seconds", "limit")
+                .help(
+                        "Time until the container's memory reaches this limit, if it keeps growing as it does. No series"
+                                + " unless it has the problem memory_grows. A leak that has already caused an OOM kill has none.");
+        for (Forecast.Limit limit : Forecast.Limit.values()) {
+            all.with(limit.name().toLowerCase(Locale.ROOT), container -> {
+                Forecast forecast = requireNonNull(container.forecast());
+                return forecast.room().limit() == limit ? (double) forecast.secondsLeft() : Double.NaN;
+            });
+        }
+        return all.toList();
+    }
 
     static Labels labels(OngoingProblem problem) {
         Labels pod = Labels.of("namespace", problem.namespace(), "pod", problem.pod());

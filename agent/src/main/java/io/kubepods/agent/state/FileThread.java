@@ -46,6 +46,11 @@ public final class FileThread implements Executor {
                 0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), new DefaultThreadFactory(file, true));
     }
 
+    /** For a file that is synced, which can take long. A failed task is reported by the next call. */
+    public static FileThread withoutWaiting(String file) {
+        return new FileThread(file, 0);
+    }
+
     /** For simulated time, in which the caller waits for the file however long it takes. */
     public static FileThread withoutTimeout(String file) {
         return new FileThread(file, Long.MAX_VALUE);
@@ -55,6 +60,7 @@ public final class FileThread implements Executor {
     public void execute(Runnable task) {
         if (running.isDone()) {
             skips = 0;
+            await(0); // reports a task that has failed after its caller stopped waiting
             running = thread.submit(task);
             await(waitMillis);
         } else if (++skips == SKIPS_WHEN_HUNG) {
@@ -80,8 +86,9 @@ public final class FileThread implements Executor {
         try {
             running.get(millis, MILLISECONDS);
         } catch (TimeoutException e) {
-            log.debug("Access to the {} continues in the background.", file);
+            // The task continues in the background.
         } catch (ExecutionException e) {
+            running = CompletableFuture.completedFuture(null);
             throw new IllegalStateException("Access to the " + file + " failed", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

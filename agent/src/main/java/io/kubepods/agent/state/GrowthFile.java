@@ -2,10 +2,8 @@ package io.kubepods.agent.state;
 
 import io.kubepods.measure.growth.FloorHistories;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +34,6 @@ final class GrowthFile {
     }
 
     void write(FloorHistories.State state) throws IOException {
-        Path written = file.resolveSibling(file.getFileName() + ".new");
-        Files.write(written, StateJson.MAPPER.writeValueAsBytes(state));
-        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.replace(file, StateJson.MAPPER.writeValueAsBytes(state));
     }
 }

@@ -22,14 +22,16 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Keeps the OOM counts and the terminations across restarts and reboots in one JSON file, which is read once. It is not synced
- * to disk, because that can block for long on a node in trouble. So a loss of power can cost the last changes, or the file.
+ * Keeps the OOM counts, the terminations and the alerts across restarts and reboots in one JSON file, which is read once. A loss of power can cost
+ * the last changes.
  *
  * <p>Written by one thread at a time.
  */
 public final class StateFile {
     private static final Logger log = LoggerFactory.getLogger(StateFile.class);
     private static final int VERSION = 1;
+    private static final String LOST =
+            "OOM counts start from zero, and earlier terminations are lost. Open alerts close until their problems are found again.";
     private static final String ALERTS_SINCE = "alertsSinceMillis";
 
     private final Path file;
@@ -40,6 +42,7 @@ public final class StateFile {
     private final AtomicLong errors = new AtomicLong();
     private final OncePerHour warning = new OncePerHour();
     private LaterState later = new LaterState();
+    private boolean isLost;
 
     /**
      * Older agents neither write nor read the terminations and the alerts.
@@ -96,6 +99,11 @@ public final class StateFile {
 
     void countError() {
         errors.incrementAndGet();
+    }
+
+    /** True if {@link #read} had to ignore the file, or a part of it. */
+    public boolean isLost() {
+        return isLost;
     }
 
     public long errors() {
@@ -182,7 +190,8 @@ public final class StateFile {
                     ? StateJson.MAPPER.treeToValue(written.get("terminations"), TerminationLog.State.class)
                     : TerminationLog.State.EMPTY;
         } catch (JacksonException | DateTimeException e) {
-            log.warn("Ignoring the terminations in state file {}: they are damaged. OOM counts continue.", file);
+            isLost = true;
+            log.warn("Ignoring the  terminations in state file {}: they are damaged. OOM counts continue.", file);
             return TerminationLog.State.EMPTY;
         }
     }
@@ -193,18 +202,20 @@ public final class StateFile {
                     ? List.of(StateJson.MAPPER.treeToValue(written.get("alerts"), SavedAlert[].class))
                     : List.of();
         } catch (JacksonException | DateTimeException | NullPointerException e) {
-            log.warn("Ignoring the alerts in state file {}: they are damaged. Open alerts may be sent again.", file);
+            isLost = true;
+            log.warn("Ignoring the  alerts in state file {}: they are damaged. Open alerts may be sent again.", file);
             return List.of();
         }
     }
 
     private void ignore(String problem) {
+        isLost = true;
         Path aside = file.resolveSibling(file.getFileName() + ".aside");
         try {
             Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
-            log.warn("Ignoring state file {}: {}. Renamed to {}. OOM counts start from zero.", file, problem, aside);
+            log.warn("Ignoring state file {}: {}. Renamed to {}. {}", file, problem, aside, LOST);
         } catch (IOException e) {
-            log.warn("Ignoring state file {}: {}. OOM counts start from zero.", file, problem);
+            log.warn("Ignoring state file {}: {}. {}", file, problem, LOST);
         }
     }
 

@@ -2,6 +2,7 @@ package io.kubepods.agent.state;
 
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.SavedState;
+import io.kubepods.verdicts.SavedAlerts;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,14 @@ public final class StateSaver {
     private final StateFile file;
     private final NodeSampler sampler;
     private final SavedState saved;
+    private final SavedAlerts alerts;
     private final FileThread thread;
     private boolean hasSaved;
     private long savedAt;
     private long floorsSavedAt;
 
-    public StateSaver(StateFile file, NodeSampler sampler, FileThread thread) {
+    public StateSaver(StateFile file, NodeSampler sampler, SavedAlerts alerts, FileThread thread) {
+        this.alerts = alerts;
         this.file = file;
         this.sampler = sampler;
         saved = new SavedState(sampler);
@@ -38,7 +41,11 @@ public final class StateSaver {
             floorsSavedAt = now;
         }
         boolean withFloors = now - floorsSavedAt >= FLOORS_NANOS;
-        if (withFloors || saved.isUnsaved() || now - savedAt >= MAX_AGE_NANOS || thread.isBusy()) {
+        if (withFloors
+                || saved.isUnsaved()
+                || alerts.isUnsaved()
+                || now - savedAt >= MAX_AGE_NANOS
+                || thread.isBusy()) {
             hasSaved = true;
             savedAt = now;
             floorsSavedAt = withFloors ? now : floorsSavedAt;
@@ -74,8 +81,7 @@ public final class StateSaver {
         return sampler.terminations(all -> {
                     saved.markUnsaved();
                     return Optional.ofNullable(saved.takeOoms(file.bootId()))
-                            .map(ooms -> new StateFile.State(
-                                    ooms, all.log().save(), saved.takeAlerts(), saved.alertsSince()));
+                            .map(ooms -> new StateFile.State(ooms, all.log().save(), alerts.take(), alerts.since()));
                 })
                 .orElse(null);
     }

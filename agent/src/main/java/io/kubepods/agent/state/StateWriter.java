@@ -1,9 +1,7 @@
 package io.kubepods.agent.state;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +37,7 @@ final class StateWriter {
         if (before != null && usedNanos > BURST_NANOS) {
             changes.append(before, json);
         } else {
-            Path written = file.resolveSibling(file.getFileName() + ".new");
-            Files.write(written, json);
-            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFile.replace(file, json);
             changes.delete();
             usedNanos += json.length * NANOS_PER_BYTE;
         }

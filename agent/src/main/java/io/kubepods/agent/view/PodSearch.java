@@ -9,7 +9,8 @@ import io.kubepods.measure.readers.Extra;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.reporter.PodReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
+import io.kubepods.verdicts.Diagnostics;
+import io.kubepods.verdicts.Reports;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -43,10 +44,11 @@ public final class PodSearch {
     private PodSearch() {}
 
     /** Explains a pod or one of its containers. Throws {@link NotFoundException} unless exactly one matches. */
-    public static PodReport explain(NodeSampler sampler, String asked) {
+    public static PodReport explain(Diagnostics diagnostics, String asked) {
+        NodeSampler sampler = diagnostics.sampler();
         return sampler.sample(
                 Extra.OF_DIAGNOSIS,
-                model -> sampler.terminations(ends -> explain(model, ends, new Reports(sampler), asked)));
+                model -> sampler.terminations(ends -> explain(model, ends, diagnostics.reports(), asked)));
     }
 
     private static PodReport explain(NodeModel model, Terminations terminations, Reports reports, String asked) {

@@ -3,11 +3,11 @@ package io.kubepods.agent.view;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.model.Code;
@@ -151,7 +151,7 @@ record ProblemJson(
                 time,
                 count,
                 before,
-                Course.UNKNOWN,
+                ProblemHistory.UNKNOWN,
                 changed,
                 log,
                 commands,

@@ -5,9 +5,9 @@ import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.server.http.Route;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
-import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.Status;
+import io.kubepods.verdicts.Diagnostics;
+import io.kubepods.verdicts.Reports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,21 +26,22 @@ public final class Routes {
 
     public static final String DROPPED = "the agent had too many incidents, and dropped some that may belong here";
 
-    private final NodeSampler sampler;
+    private final Diagnostics diagnostics;
     private final Reports reports;
     private final String nodeName;
     private final String version;
     private final String metricsPath;
     private final List<Example> examples;
 
-    public Routes(NodeSampler sampler, String nodeName, String version, String metricsPath) {
-        this(sampler, nodeName, version, metricsPath, List.of());
+    public Routes(Diagnostics diagnostics, String nodeName, String version, String metricsPath) {
+        this(diagnostics, nodeName, version, metricsPath, List.of());
     }
 
-    public Routes(NodeSampler sampler, String nodeName, String version, String metricsPath, List<Example> examples) {
+    public Routes(
+            Diagnostics diagnostics, String nodeName, String version, String metricsPath, List<Example> examples) {
         this.examples = examples;
-        this.sampler = sampler;
-        reports = new Reports(sampler);
+        this.diagnostics = diagnostics;
+        reports = diagnostics.reports();
         this.nodeName = nodeName;
         this.version = version;
         this.metricsPath = metricsPath;
@@ -72,7 +73,7 @@ public final class Routes {
     }
 
     private Map<String, String> gapHeader() {
-        Status status = sampler.status();
+        Status status = diagnostics.sampler().status();
         if (status.kubepodsTrees() == 0) {
             return Map.of(INCOMPLETE, "the agent does not see the cgroups of any pod");
         }
@@ -103,7 +104,7 @@ public final class Routes {
             return json(400, new ApiError("Name one pod, like ?pod=shop/order-api.", null));
         }
         try {
-            PodReport report = PodSearch.explain(sampler, names.get(0));
+            PodReport report = PodSearch.explain(diagnostics, names.get(0));
             return json(200, report, report.droppedUntil() != null);
         } catch (PodSearch.NotFoundException e) {
             return json(404, e.body, e.isInDoubt);
@@ -118,7 +119,7 @@ public final class Routes {
         }
         NodeReport node = reports.node();
         try {
-            return new PodPage(node, PodSearch.explain(sampler, name)).render();
+            return new PodPage(node, PodSearch.explain(diagnostics, name)).render();
         } catch (PodSearch.NotFoundException e) {
             return new PodPage(node, name, null, e.body.error()).render();
         }

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The course of a container's memory or throttling in one line of a terminal. */
+/** The history of a container's memory or throttling in one line of a terminal. */
 record TextChart(String label, String text) {
     private static final String BARS = "▁▂▃▄▅▆▇█";
     private static final int WIDTH = 24;

@@ -1,5 +1,6 @@
 package io.kubepods.plugin.check;
 
+import io.kubepods.diagnosis.Acceptance;
 import io.kubepods.diagnosis.Catalogue;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Check.Kind;
@@ -21,7 +22,8 @@ public final class PluginCatalogue {
             new BeingKilled(),
             new Startup(),
             new Readiness(),
-            new KeptRunning());
+            new KeptRunning(),
+            new IgnoredAnnotations());
 
     /** Each gets the result of the one before. */
     static final List<Amendment> AMENDMENTS = List.of(
@@ -47,7 +49,7 @@ public final class PluginCatalogue {
 
     static boolean knows(String id) {
         return Stream.concat(Catalogue.CHECKS.stream().map(Check::kind), KINDS.stream())
-                .anyMatch(kind -> kind.id().equals(id));
+                .anyMatch(kind -> Acceptance.isAccepted(kind.id(), List.of(id)));
     }
 
     /** Unlike {@link Problem#has}, this also knows the plugin's kinds. */

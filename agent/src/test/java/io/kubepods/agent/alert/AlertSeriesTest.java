@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.TestPod;
@@ -302,9 +303,7 @@ class AlertSeriesTest {
 
     @Test
     void anImpairmentOfTheAgentAlertsOnceItLasts() throws IOException {
-        node.agent
-                .sampler()
-                .settings()
+        Diagnosed.of(node.agent.sampler())
                 .alertOnImpairments(() -> node.second() < CALM + 20 * MINUTE ? List.of("lagging") : List.of());
         node.pass(30 * MINUTE);
 
@@ -337,7 +336,7 @@ class AlertSeriesTest {
                         .mapToInt(each -> Exposition.of(each, "kubepods_alert").size())
                         .max()
                         .orElseThrow());
-        assertTrue(node.agent.sampler().status().droppedAlerts() > 0);
+        assertTrue(Diagnosed.of(node.agent.sampler()).droppedAlerts() > 0);
         assertEquals(
                 List.of("api-0 9", "ledger-0 9"),
                 node.spans().stream()

@@ -3,9 +3,9 @@ package io.kubepods.agent.alert;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -113,7 +113,7 @@ class BlameTest extends CrowdedScenario {
 
         assertAlerts("node_cpu_contention container_runtime /" + service);
         String sentence =
-                new Reports(node.agent.sampler()).node().alerts().get(0).sentence();
+                Diagnosed.reports(node.agent.sampler()).node().alerts().get(0).sentence();
         assertTrue(sentence.contains("the system service /" + service + " used 1"), sentence);
     }
 

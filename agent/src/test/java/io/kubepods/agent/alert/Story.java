@@ -6,6 +6,7 @@ import io.kubepods.agent.support.TestContainer;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.model.kubelet.QuantityText;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -29,6 +30,10 @@ final class Story {
     final List<String> log = new ArrayList<>();
 
     private final Random random;
+
+    /** Apart from the other events, so that a story is the same without the steps. */
+    private final Random clockSteps;
+
     private int agentSeenAt;
     private final Map<Outage, Integer> outageEnds = new EnumMap<>(Outage.class);
 
@@ -80,6 +85,7 @@ final class Story {
     }
 
     Story(AlertNode node, long seed) {
+        clockSteps = new Random(~seed);
         this.node = node;
         random = new Random(new SplittableRandom(seed).nextLong());
     }
@@ -104,12 +110,21 @@ final class Story {
             if (step < STEPS) {
                 causeTrouble(step);
             }
+            sometimesStepClock();
             node.pass(STEP_SECONDS - 10 - pause);
             if (node.isScraped()) {
                 judge.checkScrape();
             }
         }
         judge.checkEnd();
+    }
+
+    private void sometimesStepClock() {
+        if (clockSteps.nextInt(60) == 0) {
+            int minutes = List.of(1, 10, 60, 24 * 60).get(clockSteps.nextInt(4)) * (clockSteps.nextBoolean() ? 1 : -1);
+            note("the clock steps by " + minutes + " min");
+            node.stepClock(Duration.ofMinutes(minutes));
+        }
     }
 
     boolean isApiUp() {

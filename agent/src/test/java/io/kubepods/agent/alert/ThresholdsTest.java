@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.LogLines;
+import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
 import java.util.List;
@@ -32,7 +34,15 @@ class ThresholdsTest extends AlertScenario {
     }
 
     @ParameterizedTest
-    @CsvSource({"5s, 0, true", "500ms, 1, true", "5, 1, false", "1m, 1, false", "'', 1, false"})
+    @CsvSource({
+        "5s, 0, true",
+        "500ms, 1, true",
+        "5 s, 0, true",
+        "500 ms, 1, true",
+        "5, 1, false",
+        "1m, 1, false",
+        "'', 1, false"
+    })
     void aDelayOfASecond(String threshold, int alerts, boolean isValid) throws IOException {
         TestPod pod = node.run("shop", "web-0");
         pod.annotate(DELAY, threshold);
@@ -47,8 +57,11 @@ class ThresholdsTest extends AlertScenario {
         "85%, 215, 0, true",
         "99%, 250, 0, true",
         "100%, 256, 0, true",
-        "0.85, 220, 0, false",
-        "85, 250, 1, false"
+        "0.85, 220, 1, true",
+        "85, 220, 1, true",
+        "1, 256, 0, true",
+        "8.5, 250, 1, false",
+        "0.4, 220, 0, false"
     })
     void aWorkingSet(String threshold, int mebibytes, int alerts, boolean isValid) throws IOException {
         TestPod pod = node.run("shop", "web-0");
@@ -90,5 +103,36 @@ class ThresholdsTest extends AlertScenario {
         pod.annotate(DELAY, "5s");
         node.repeat(2 * 60, 1, () -> pod.throttle(10));
         assertEquals(List.of("batch", ""), labels("muted_by"));
+    }
+
+    @Test
+    void anInvalidThresholdIsLoggedOnceAndHasASeries() throws IOException {
+        try (LogLines log = new LogLines("io.kubepods.verdicts")) {
+            node.run("shop", "web-0").annotate(MEMORY, "high");
+            node.run("shop", "web-1").annotate(MEMORY, "high");
+            node.pass(3 * 60);
+
+            assertEquals(1, log.lines().size());
+            assertTrue(log.lines()
+                    .get(0)
+                    .matches("Pod shop/web-.: " + MEMORY + " must be .* but is high. The default applies."));
+        }
+        assertEquals(
+                List.of("invalid_threshold info", "invalid_threshold info"),
+                ServedCounters.problems(node.agent.sampler()).stream()
+                        .map(each -> each.label("problem") + " " + each.label("severity"))
+                        .toList());
+        assertEquals(List.of(), node.spans());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KubepodsThrottledTooLong, oom", "KubepodsOom, throttled", "'KubepodsOomLoop,throttled', ''"})
+    void theNameOfAnAlertAcceptsItsProblems(String accepted, String left) throws IOException {
+        TestPod pod = node.run("shop", "web-0");
+        pod.accept(accepted);
+        node.repeat(18, 60, () -> pod.throttle(12));
+        node.repeat(1, 60, pod::oomKill);
+
+        assertEquals(left, String.join(",", labels("alert")));
     }
 }

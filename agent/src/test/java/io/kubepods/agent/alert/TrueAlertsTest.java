@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -59,8 +59,8 @@ class TrueAlertsTest extends AlertScenario {
         assertEquals(List.of(), node.report("api-0").problems());
         assertEquals(List.of(), openAlerts());
         assertFalse(node.explain("api-0").contains("512Mi"));
-        assertFalse(
-                ReportJson.indented(new Reports(node.agent.sampler()).ooms()).contains("512Mi"));
+        assertFalse(ReportJson.indented(Diagnosed.reports(node.agent.sampler()).ooms())
+                .contains("512Mi"));
         node.agent.stop();
         node.startAgent();
         node.pass(MINUTE);
@@ -194,7 +194,7 @@ class TrueAlertsTest extends AlertScenario {
         node.pass(MINUTE);
         node.setApiUp(true);
 
-        assertEquals(1, new Reports(node.agent.sampler()).node().alerts().size());
+        assertEquals(1, Diagnosed.reports(node.agent.sampler()).node().alerts().size());
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
+import io.kubepods.agent.DemoSources;
 import io.kubepods.agent.Main;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.support.Fixtures;
@@ -12,7 +14,6 @@ import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -42,17 +43,17 @@ class OneScreenTest {
 
     private static void assertDemoFits(int seconds) throws IOException {
         Set<String> pods = new TreeSet<>();
-        try (Sources demo = new Sources(Fixtures.demoConfig(), () -> 0);
+        try (Sources demo = new DemoSources(Fixtures.demoConfig(), () -> 0);
                 NodeSampler sampler = demo.sampler()) {
             for (int second = 0; second <= seconds; second++) {
                 if (second % 20 == 0) {
-                    new Reports(sampler).node().containers().forEach(row -> pods.add(row.podPath()));
-                    sampler.terminations(
-                                    all -> IncidentReporter.terminations(all.log(), new Reports(sampler)::withValues))
+                    Diagnosed.reports(sampler).node().containers().forEach(row -> pods.add(row.podPath()));
+                    sampler.terminations(all ->
+                                    IncidentReporter.terminations(all.log(), Diagnosed.reports(sampler)::withValues))
                             .terminations()
                             .forEach(each -> pods.add(each.podPath()));
                     for (String pod : pods) {
-                        String answer = ExplainText.of(PodSearch.explain(sampler, pod), COLUMNS);
+                        String answer = ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), pod), COLUMNS);
                         assertFits(answer);
                         assertFalse(answer.matches("(?s).*Not checked.*open\\s+files.*"), answer);
                     }

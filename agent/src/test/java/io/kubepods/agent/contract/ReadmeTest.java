@@ -2,7 +2,9 @@ package io.kubepods.agent.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.GoldenFile;
+import io.kubepods.agent.DemoSources;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Options;
 import io.kubepods.agent.metrics.AllFamilies;
@@ -31,8 +33,8 @@ class ReadmeTest {
 
     @Test
     void theAnswerInTheReadmeIsThatOfTheDemo() throws IOException {
-        try (Sources demo = new Sources(Fixtures.demoConfig(), () -> 0)) {
-            String answer = ExplainText.of(PodSearch.explain(demo.sampler(), "web/basket"), 120);
+        try (Sources demo = new DemoSources(Fixtures.demoConfig(), () -> 0)) {
+            String answer = ExplainText.of(PodSearch.explain(Diagnosed.of(demo.sampler()), "web/basket"), 120);
             String problems = answer.split("\n\n", -1)[1] + "\n";
             check(Path.of("../README.md"), "answer", "```\n" + problems + "```\n");
         }
@@ -40,9 +42,9 @@ class ReadmeTest {
 
     @Test
     void theSeriesInTheReadmeAreThoseOfTheDemo() throws IOException {
-        try (Sources demo = new Sources(Fixtures.demoConfig(), () -> 0)) {
+        try (Sources demo = new DemoSources(Fixtures.demoConfig(), () -> 0)) {
             ByteArrayOutputStream page = new ByteArrayOutputStream();
-            Format.TEXT.write(new NodeMetrics(demo.sampler()), page);
+            Format.TEXT.write(new NodeMetrics(Diagnosed.of(demo.sampler())), page);
             String lines = page.toString(StandardCharsets.UTF_8)
                     .lines()
                     .filter(

@@ -3,6 +3,7 @@ package io.kubepods.agent.fuzz;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.ApiResponses;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
@@ -31,7 +32,6 @@ import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.report.PodReport;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.SavedState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,7 +145,7 @@ enum FuzzTarget {
                 for (Termination kill : sampler.terminations(all -> all.log().kills())) {
                     isOneLine(IncidentReporter.killLine(kill));
                 }
-                ReportJson.indented(new Reports(sampler).ooms());
+                ReportJson.indented(Diagnosed.reports(sampler).ooms());
             }
         }
     },
@@ -225,7 +225,7 @@ enum FuzzTarget {
                 for (Pod pod : pods.all()) {
                     String name = pod.namespace() + "/" + pod.name();
                     try {
-                        PodReport report = PodSearch.explain(sampler, name);
+                        PodReport report = PodSearch.explain(Diagnosed.of(sampler), name);
                         check(!ExplainText.of(report, ProblemText.MAX_COLUMNS).isEmpty(), report::toString);
                     } catch (PodSearch.NotFoundException e) { // the pod has no cgroup
                     }
@@ -362,7 +362,7 @@ enum FuzzTarget {
     }
 
     private static String metrics(NodeSampler sampler) throws IOException {
-        return Exposition.text(new NodeMetrics(sampler));
+        return Exposition.text(new NodeMetrics(Diagnosed.of(sampler)));
     }
 
     private static List<byte[]> bytes(String... texts) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.Effort;
 import io.kubepods.Seed;
 import io.kubepods.SimulatedNode;
@@ -171,7 +172,7 @@ class LongestAgeTest {
     }
 
     private static Map<String, Double> scrape(NodeSampler sampler) throws IOException {
-        return Exposition.scrape(new NodeMetrics(sampler), new CadvisorMetrics(sampler)).stream()
+        return Exposition.scrape(new NodeMetrics(Diagnosed.of(sampler)), new CadvisorMetrics(sampler)).stream()
                 .filter(each -> !HISTORY.matcher(each.name()).matches())
                 .collect(Collectors.toMap(each -> each.name() + each.labels(), Sample::value));
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
@@ -89,7 +90,9 @@ class OtherNodesTest {
         node.ticks(sampler, 15);
         return Exposition.of(
                 Exposition.scrape(
-                        family.startsWith("kubepods") ? new NodeMetrics(sampler) : new CadvisorMetrics(sampler)),
+                        family.startsWith("kubepods")
+                                ? new NodeMetrics(Diagnosed.of(sampler))
+                                : new CadvisorMetrics(sampler)),
                 family)
                 .stream();
     }
@@ -190,7 +193,7 @@ class OtherNodesTest {
                         .filter(each -> each.label("file").equals("memory.swap.max"))
                         .mapToDouble(Sample::value)
                         .sum());
-        PodReport report = PodSearch.explain(sampler, "cart");
+        PodReport report = PodSearch.explain(Diagnosed.of(sampler), "cart");
         assertEquals(
                 drift,
                 report.problems().stream()

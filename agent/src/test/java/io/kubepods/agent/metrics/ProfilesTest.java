@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.Format;
@@ -18,7 +19,6 @@ import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,8 +164,12 @@ class ProfilesTest {
                     served.stream()
                             .filter(each -> !full.contains(each) && !each.name().endsWith("_ticks_total"))
                             .toList());
-            assertEquals(new Reports(readsAll).node(), new Reports(sampler).node());
-            assertEquals(new Reports(readsAll).advice(), new Reports(sampler).advice());
+            assertEquals(
+                    Diagnosed.reports(readsAll).node(),
+                    Diagnosed.reports(sampler).node());
+            assertEquals(
+                    Diagnosed.reports(readsAll).advice(),
+                    Diagnosed.reports(sampler).advice());
         }
     }
 
@@ -351,7 +355,7 @@ class ProfilesTest {
     }
 
     private static List<Sample> metrics(NodeSampler sampler, MetricSettings settings) throws IOException {
-        return ServedCounters.read(new NodeMetrics(sampler, settings), Format.TEXT);
+        return ServedCounters.read(new NodeMetrics(Diagnosed.of(sampler), settings), Format.TEXT);
     }
 
     private static List<Sample> cadvisor(NodeSampler sampler, MetricSettings settings) throws IOException {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.ends.oom.OomState;
@@ -13,7 +14,6 @@ import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.report.TerminationReport;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.SavedState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,8 +126,9 @@ class LaterStateTest {
         restartAndSave();
 
         JsonNode end = JSON.readTree(ReportJson.indented(terminations())).at("/terminations/2");
-        JsonNode oom =
-                JSON.readTree(ReportJson.indented(new Reports(sampler).ooms())).at("/incidents/0");
+        JsonNode oom = JSON.readTree(
+                        ReportJson.indented(Diagnosed.reports(sampler).ooms()))
+                .at("/incidents/0");
 
         assertEquals("unknown", end.path("cause").asString());
         assertTrue(end.path("sentence").asString().contains("frozen"), end::toString);
@@ -136,7 +137,8 @@ class LaterStateTest {
     }
 
     private TerminationReport terminations() {
-        return sampler.terminations(all -> IncidentReporter.terminations(all.log(), new Reports(sampler)::withValues));
+        return sampler.terminations(
+                all -> IncidentReporter.terminations(all.log(), Diagnosed.reports(sampler)::withValues));
     }
 
     private JsonNode restartAndSave() throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.kubernetes.kube.CapturedLog;
+import io.kubepods.agent.support.LogLines;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomState;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -143,6 +146,36 @@ class StateFileTest {
     }
 
     @Test
+    void theNewFileIsSyncedBeforeItsRename() throws IOException {
+        Path events = directory.resolve("events.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            file.write(STATE, 0);
+            recording.dump(events);
+        }
+
+        assertTrue(RecordingFile.readAllEvents(events).stream()
+                .anyMatch(each -> each.getString("path").equals(path + ".new")));
+        assertTrue(file.read().isPresent());
+        assertFalse(file.isLost());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4_096})
+    void aFileOfZerosSaysWhatIsLost(int bytes) throws IOException {
+        Files.write(path, new byte[bytes]);
+        try (LogLines log = new LogLines(StateFile.class.getName())) {
+            assertEquals(Optional.empty(), file.read());
+
+            assertTrue(
+                    log.lines().get(0).matches(".*damaged.*OOM counts.*terminations.*Open alerts.*"),
+                    log.lines()::toString);
+        }
+        assertTrue(file.isLost());
+    }
+
+    @Test
     void aChangeAfterManyWritesIsReadFromTheLog() {
         for (int i = 0; i < 2_000; i++) {
             file.write(new StateFile.State(OOMS, TerminationLog.State.EMPTY), 0);
@@ -208,9 +241,10 @@ class StateFileTest {
         try (CapturedLog log = new CapturedLog(StateFile.class)) {
             assertEquals(Optional.empty(), file.read());
             assertEquals(
-                    List.of("Ignoring state file " + path
-                            + ": it has version 2, this agent needs version 1. Renamed to " + path
-                            + ".aside. OOM counts start from zero."),
+                    List.of(
+                            "Ignoring state file " + path
+                                    + ": it has version 2, this agent needs version 1. Renamed to " + path
+                                    + ".aside. OOM counts start from zero, and earlier terminations are lost. Open alerts close until their problems are found again."),
                     log.lines());
         }
         assertEquals(text, Files.readString(directory.resolve("ooms.json.aside")));
@@ -295,9 +329,10 @@ class StateFileTest {
         try (CapturedLog log = new CapturedLog(StateFile.class)) {
             file.read();
             assertEquals(
-                    List.of("Ignoring state file " + path
-                            + ": it is damaged, or not a state file of this agent. Renamed to " + path
-                            + ".aside. OOM counts start from zero."),
+                    List.of(
+                            "Ignoring state file " + path
+                                    + ": it is damaged, or not a state file of this agent. Renamed to " + path
+                                    + ".aside. OOM counts start from zero, and earlier terminations are lost. Open alerts close until their problems are found again."),
                     log.lines());
         }
     }

@@ -4,8 +4,10 @@ import static io.kubepods.agent.support.Exposition.written;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.Seed;
+import io.kubepods.agent.Agent;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.metrics.CadvisorMetrics;
@@ -184,13 +186,13 @@ class HostileLabelsTest {
                         .collect(Collectors.joining(
                                 ",", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [", "]}")));
         Config config = Fixtures.config(directory);
-        try (Sources node = new Sources(config)) {
+        try (Sources node = Agent.open(config)) {
             node.tick();
             oom(onDisk);
             for (int i = 0; i < 5; i++) {
                 node.tick();
             }
-            NodeMetrics metrics = new NodeMetrics(node.sampler());
+            NodeMetrics metrics = new NodeMetrics(Diagnosed.of(node.sampler()));
             assertTold(unescaped(Exposition.parse(new String(written(Format.TEXT, metrics), UTF_8))), "text");
             OpenMetrics open = OpenMetrics.parse(new String(written(Format.OPEN_METRICS, metrics), UTF_8));
             assertTold(unescaped(open.samples()), "OpenMetrics");

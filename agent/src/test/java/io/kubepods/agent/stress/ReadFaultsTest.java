@@ -3,6 +3,7 @@ package io.kubepods.agent.stress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.Seed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
@@ -92,7 +93,7 @@ class ReadFaultsTest {
             SimulatedNode.SamplerBuilder builder = node.samplerBuilder();
             posix = builder.posix;
             sampler = builder.files(real -> this).build(pods);
-            metrics = new NodeMetrics(sampler);
+            metrics = new NodeMetrics(Diagnosed.of(sampler));
             cadvisor = new CadvisorMetrics(sampler, InstantSource.fixed(Instant.EPOCH));
         }
 

@@ -1,5 +1,6 @@
 package io.kubepods.agent.stress;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.LiveHeap;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
@@ -76,7 +77,7 @@ final class SimulatedDay implements AutoCloseable {
 
     private void start() throws IOException {
         agent = new Sources(config, () -> now);
-        metrics = new NodeMetrics(agent.sampler());
+        metrics = new NodeMetrics(Diagnosed.of(agent.sampler()));
         cadvisor = new CadvisorMetrics(agent.sampler());
         lives++;
     }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
+import io.kubepods.agent.Agent;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
@@ -170,8 +172,8 @@ class SmallHeapTest {
             System.setOut(System.err); // the log goes there
             Config config = Fixtures.config(Path.of(arguments[0]));
             BufferedReader told = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-            try (Sources running = new Sources(config)) {
-                NodeMetrics metrics = new NodeMetrics(running.sampler());
+            try (Sources running = Agent.open(config)) {
+                NodeMetrics metrics = new NodeMetrics(Diagnosed.of(running.sampler()));
                 CadvisorMetrics cadvisor = new CadvisorMetrics(running.sampler());
                 for (String what = told.readLine(); what != null; what = told.readLine()) {
                     running.tick();
@@ -196,8 +198,8 @@ class SmallHeapTest {
         public static void main(String[] arguments) throws Exception {
             Logging.configure(Level.WARN, Logging.Format.LOGFMT);
             Config config = Fixtures.config(Path.of(arguments[0]));
-            try (Sources running = new Sources(config)) {
-                NodeMetrics metrics = new NodeMetrics(running.sampler());
+            try (Sources running = Agent.open(config)) {
+                NodeMetrics metrics = new NodeMetrics(Diagnosed.of(running.sampler()));
                 CadvisorMetrics cadvisor = new CadvisorMetrics(running.sampler());
                 for (int scrape = 0; scrape < 3; scrape++) {
                     running.tick();

@@ -1,5 +1,6 @@
 package io.kubepods.agent.support;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.metrics.MetricSettings;
@@ -10,10 +11,13 @@ import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.report.PodReport;
+import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -41,6 +46,7 @@ public final class AlertNode implements AutoCloseable {
     private final MetricSettings settings;
     final List<TestPod> running = new ArrayList<>();
     private final Set<Integer> failedScrapes = new HashSet<>();
+    private Function<PodSource, NodeSampler> samplers;
     private ApiPods pods;
     private NodeMetrics metrics;
     private boolean isApiUp = true;
@@ -62,11 +68,12 @@ public final class AlertNode implements AutoCloseable {
         node.bootId("boot");
         start = node.clock.instant();
         pods = new ApiPods(node.clock::nanos);
+        samplers = node::sampler;
         stateFile = Files.createDirectories(directory.resolve("state")).resolve("state.json");
-        agent = new SimulatedAgent(node, stateFile, () -> node.sampler(pods.source()));
+        agent = new SimulatedAgent(node, stateFile, () -> samplers.apply(pods.source()));
         settings = new MetricSettings(Map.of("label_team", "team"), Profile.of(profile, List.of()), Set.of());
         agent.start();
-        metrics = new NodeMetrics(agent.sampler(), settings);
+        metrics = new NodeMetrics(Diagnosed.of(agent.sampler()), settings);
     }
 
     public int second() {
@@ -167,7 +174,7 @@ public final class AlertNode implements AutoCloseable {
     }
 
     public PodReport report(String pod) {
-        return PodSearch.explain(agent.sampler(), pod);
+        return PodSearch.explain(Diagnosed.of(agent.sampler()), pod);
     }
 
     /** Returns the answer in one line. */
@@ -175,12 +182,29 @@ public final class AlertNode implements AutoCloseable {
         return ExplainText.of(report(pod), 120).replaceAll("\\s+", " ");
     }
 
+    /** Restarts the agent with another kind of sampler. */
+    public void useSamplers(Function<PodSource, NodeSampler> factory) {
+        samplers = factory;
+        agent.stop();
+        startAgent();
+    }
+
+    /** Sets the node's wall clock forward, or back if the step is negative. */
+    public void stepClock(Duration step) {
+        node.clock.setTime(node.clock.instant().plus(step));
+    }
+
+    /** The same metrics in another profile. */
+    public List<Sample> scrapeAll() throws IOException {
+        return ServedCounters.read(new NodeMetrics(Diagnosed.of(agent.sampler())), Format.TEXT);
+    }
+
     public void startAgent() {
         pods = new ApiPods(node.clock::nanos);
         describeNode();
         setApiUp(isApiUp);
         agent.start();
-        metrics = new NodeMetrics(agent.sampler(), settings);
+        metrics = new NodeMetrics(Diagnosed.of(agent.sampler()), settings);
     }
 
     public void pass(int seconds) throws IOException {

@@ -2,6 +2,7 @@ package io.kubepods.agent.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
@@ -84,6 +85,7 @@ public final class ServedCounters {
     /** Scrapes kubepods_container_problem with the smallest profile. */
     public static List<Exposition.Sample> problems(NodeSampler sampler) throws IOException {
         MetricSettings settings = new MetricSettings(Map.of(), Profile.of("alerts", List.of()), Set.of());
-        return Exposition.of(read(new NodeMetrics(sampler, settings), Format.TEXT), "kubepods_container_problem");
+        return Exposition.of(
+                read(new NodeMetrics(Diagnosed.of(sampler), settings), Format.TEXT), "kubepods_container_problem");
     }
 }

@@ -1,5 +1,6 @@
 package io.kubepods.agent.support;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.SamplerLifecycle;
 import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
@@ -52,7 +53,12 @@ public final class SimulatedAgent implements AutoCloseable {
             run = new Run(
                     sampler,
                     new SamplerLifecycle(
-                            sampler, node.kmsg, state, events::add, () -> diskSpace.get(), node.clock::nanos));
+                            Diagnosed.of(sampler),
+                            node.kmsg,
+                            state,
+                            events::add,
+                            () -> diskSpace.get(),
+                            node.clock::nanos));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

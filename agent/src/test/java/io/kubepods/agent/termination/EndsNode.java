@@ -6,6 +6,7 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.view.TopText;
 import io.kubepods.ends.termination.EndedContainer;
@@ -13,7 +14,6 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCount;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.report.reporter.IncidentReporter;
-import io.kubepods.sampler.Reports;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,7 +127,7 @@ abstract class EndsNode extends AgentOnNode {
     }
 
     String top() {
-        return TopText.of(new Reports(sampler).node(), TopText.UNLIMITED, 100);
+        return TopText.of(Diagnosed.reports(sampler).node(), TopText.UNLIMITED, 100);
     }
 
     String causes() {

@@ -5,6 +5,7 @@ import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
@@ -54,7 +55,9 @@ class EvictionsTest extends EndsNode {
         }
         pods.put(pod(1, "", "", target("TerminationByKubelet") + EVICTED));
         ticks(15);
-        assertHas("The pod used 80Mi", ExplainText.of(PodSearch.explain(sampler, "p1"), ProblemText.MAX_COLUMNS));
+        assertHas(
+                "The pod used 80Mi",
+                ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), "p1"), ProblemText.MAX_COLUMNS));
     }
 
     @Test
@@ -100,13 +103,17 @@ class EvictionsTest extends EndsNode {
         pods.remove(evicted);
         node.clock.advanceSeconds(3_500);
         ticks(1);
-        assertHas("shop/p2 grew", ExplainText.of(PodSearch.explain(sampler, "shop/p1"), ProblemText.MAX_COLUMNS));
+        assertHas(
+                "shop/p2 grew",
+                ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), "shop/p1"), ProblemText.MAX_COLUMNS));
         node.clock.advanceSeconds(200);
         ticks(1);
         assertEquals(0, counted());
         node.clock.advance(Duration.ofHours(70));
         ticks(1);
-        assertHas("shop/p2 grew", ExplainText.of(PodSearch.explain(sampler, "shop/p1"), ProblemText.MAX_COLUMNS));
+        assertHas(
+                "shop/p2 grew",
+                ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), "shop/p1"), ProblemText.MAX_COLUMNS));
         node.clock.advance(Duration.ofHours(2));
         ticks(1);
         assertEquals("", causes());
@@ -136,8 +143,8 @@ class EvictionsTest extends EndsNode {
     void aPodWithoutARunningContainerIsEvictedFirst() {
         run(2);
         use(1, podPath(1));
-        assertEquals(2, PodSearch.explain(sampler, "p1").evictionRank());
+        assertEquals(2, PodSearch.explain(Diagnosed.of(sampler), "p1").evictionRank());
         end("", "restartPolicy: Always", exit(1, 1, "Error"));
-        assertEquals(1, PodSearch.explain(sampler, "p1").evictionRank());
+        assertEquals(1, PodSearch.explain(Diagnosed.of(sampler), "p1").evictionRank());
     }
 }

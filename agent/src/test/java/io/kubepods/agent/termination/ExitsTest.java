@@ -5,6 +5,7 @@ import static io.kubepods.PlainNode.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
@@ -120,7 +121,7 @@ class ExitsTest extends EndsNode {
     @Test
     void anInfeasibleResizeIsNotPending() {
         pods.put(pod(1, "", "", "conditions: [{type: PodResizePending, status: 'True', reason: Infeasible}]"));
-        String text = ExplainText.of(PodSearch.explain(sampler, "p1"), ProblemText.MAX_COLUMNS);
+        String text = ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), "p1"), ProblemText.MAX_COLUMNS);
         assertHas("A resize is infeasible", text);
         assertFalse(text.contains("until it is done"), text);
     }

@@ -5,6 +5,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.Effort;
 import io.kubepods.Seed;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
@@ -96,14 +97,15 @@ class ExtremeNumbersTest extends EndsNode {
             JsonNode pod = filled(POD.formatted(PROBE, AMOUNTS, uid(1), id(1), id(100 + round)));
             pods.put(ApiPods.read(pod));
             ticks(13);
-            for (Route route :
-                    new Routes(sampler, "oak", "test", "/metrics").byPath().values()) {
+            for (Route route : new Routes(Diagnosed.of(sampler), "oak", "test", "/metrics")
+                    .byPath()
+                    .values()) {
                 route.answer(new Request("/", Map.of("pod", List.of("shop/p1"), "name", List.of("shop/p1")), ""))
                         .body()
                         .writeTo(OutputStream.nullOutputStream());
             }
-            Exposition.text(new NodeMetrics(sampler));
-            assertEquals(0, sampler.status().checkFailures(), pod::toString);
+            Exposition.text(new NodeMetrics(Diagnosed.of(sampler)));
+            assertEquals(0, Diagnosed.of(sampler).failures().count(), pod::toString);
 
             List<Event> events = Stream.of(
                             "Killing, message: Container main failed liveness probe",
@@ -111,7 +113,7 @@ class ExtremeNumbersTest extends EndsNode {
                             "Unhealthy, message: 'Readiness probe failed: i/o timeout'")
                     .map(reason -> Event.of(filled(EVENT.formatted(uid(1), reason))))
                     .toList();
-            PodReport report = random.nextBoolean() ? PodSearch.explain(sampler, "shop/p1") : null;
+            PodReport report = random.nextBoolean() ? PodSearch.explain(Diagnosed.of(sampler), "shop/p1") : null;
             Diagnosis diagnosis =
                     new PodDiagnosis(pod, Events.of(events), Related.NONE, AgentView.of(report), now()).diagnosis();
             assertFalse(diagnosis.hasFailure(), () -> diagnosis.notChecked() + " for " + pod);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.Seed;
 import io.kubepods.agent.server.http.HttpServer;
 import io.kubepods.agent.server.http.PatientServer;
@@ -53,7 +54,7 @@ class FloodTest extends TenantNode {
     }
 
     private void ask(Consumer<SimulatedCluster> questions) throws Exception {
-        Routes routes = new Routes(sampler, "oak", "1", "/metrics");
+        Routes routes = new Routes(Diagnosed.of(sampler), "oak", "1", "/metrics");
         try (SimulatedCluster cluster = new SimulatedCluster(node.root);
                 HttpServer agent = PatientServer.start(routes.byPath(), ServerSecurity.NONE)) {
             cluster.addAgent("oak", agent.address().getPort(), "HTTP");

@@ -3,6 +3,7 @@ package io.kubepods.agent.termination;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.termination.Termination;
@@ -95,7 +96,7 @@ class GracePeriodTest extends EndsNode {
         delete(30, 30, ALWAYS, exit(1, 137, "Error"));
         assertEquals(
                 List.of("grace_period_exceeded"),
-                PodSearch.explain(sampler, "shop/p1").problems().stream()
+                PodSearch.explain(Diagnosed.of(sampler), "shop/p1").problems().stream()
                         .map(Problem::id)
                         .toList());
         assertHas("0 in trouble", top());

@@ -7,6 +7,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
 import io.kubepods.agent.metrics.MetricSettings;
@@ -271,11 +272,12 @@ class LeaksTest extends EndsNode {
     }
 
     private String explain() {
-        return ExplainText.of(PodSearch.explain(sampler, "shop/p1"), 120).replaceAll("\\s+", " ");
+        return ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), "shop/p1"), 120)
+                .replaceAll("\\s+", " ");
     }
 
     private String series(String name) throws IOException {
-        return Exposition.text(new NodeMetrics(sampler, MetricSettings.DEFAULT))
+        return Exposition.text(new NodeMetrics(Diagnosed.of(sampler), MetricSettings.DEFAULT))
                 .lines()
                 .filter(line -> line.startsWith(name))
                 .collect(Collectors.joining("\n"));

@@ -3,6 +3,7 @@ package io.kubepods.agent.termination;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.model.Gap;
@@ -38,7 +39,7 @@ class OldEndsTest extends EndsNode {
         assertEquals(List.of("p2"), log().gaps().all().stream().map(Gap::pod).toList());
         run(2);
         ticks(15);
-        assertNull(PodSearch.explain(sampler, "shop/p2").droppedUntil());
+        assertNull(PodSearch.explain(Diagnosed.of(sampler), "shop/p2").droppedUntil());
     }
 
     /** The node has booted a minute ago. */

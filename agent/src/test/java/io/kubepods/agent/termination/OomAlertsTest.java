@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.metrics.MetricGroup;
@@ -48,8 +49,8 @@ class OomAlertsTest extends EndsNode {
     private void scrapeFor(int seconds) throws IOException {
         for (int i = 0; i < seconds / 5; i++) {
             ticks(5);
-            for (Exposition.Sample alert :
-                    Exposition.of(ServedCounters.read(new NodeMetrics(sampler), Format.TEXT), "kubepods_alert")) {
+            for (Exposition.Sample alert : Exposition.of(
+                    ServedCounters.read(new NodeMetrics(Diagnosed.of(sampler)), Format.TEXT), "kubepods_alert")) {
                 String subject = Stream.of("namespace", "pod", "container")
                         .map(alert::label)
                         .collect(Collectors.joining("/"));
@@ -135,7 +136,8 @@ class OomAlertsTest extends EndsNode {
         scrapeFor(10);
         killAndShowIt();
         scrapeFor(30);
-        NodeMetrics hidden = new NodeMetrics(sampler, new MetricSettings(Map.of(), Set.of(MetricGroup.PROBLEMS)));
+        NodeMetrics hidden =
+                new NodeMetrics(Diagnosed.of(sampler), new MetricSettings(Map.of(), Set.of(MetricGroup.PROBLEMS)));
 
         assertEquals(Set.of(AT_ITS_LIMIT), alerts);
         assertEquals(List.of(), Exposition.of(ServedCounters.read(hidden, Format.TEXT), "kubepods_alert"));

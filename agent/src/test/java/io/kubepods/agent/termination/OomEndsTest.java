@@ -6,6 +6,7 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.view.PodSearch;
 import java.util.stream.IntStream;
@@ -79,7 +80,7 @@ class OomEndsTest extends EndsNode {
     }
 
     private long valuesOfLastHalfMinute() {
-        return IntStream.of(PodSearch.explain(sampler, "p1")
+        return IntStream.of(PodSearch.explain(Diagnosed.of(sampler), "p1")
                         .history()
                         .get(0)
                         .workingSetBytes()

@@ -6,6 +6,7 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.view.PodSearch;
@@ -101,7 +102,7 @@ class OverOrAcceptedTest extends EndsNode {
                                 "{name: main, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {containerID: ID1, exitCode: 1, finishedAt: NOW}}}"));
         assertEquals(
                 List.of("not_running"),
-                PodSearch.explain(sampler, "shop/p1").problems().stream()
+                PodSearch.explain(Diagnosed.of(sampler), "shop/p1").problems().stream()
                         .map(Problem::id)
                         .toList());
     }
@@ -139,7 +140,7 @@ class OverOrAcceptedTest extends EndsNode {
     }
 
     private String ends(String pod) {
-        return PodSearch.explain(sampler, "shop/" + pod).problems().stream()
+        return PodSearch.explain(Diagnosed.of(sampler), "shop/" + pod).problems().stream()
                 .filter(each -> each.time() != null)
                 .map(Problem::id)
                 .collect(Collectors.joining(" "));

@@ -3,6 +3,7 @@ package io.kubepods.agent.termination;
 import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Exposition;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class OwnerSeriesTest extends EndsNode {
     @Test
     void onlyKnownProblemsAreAcceptedAndOnlyWhileTheAnnotationLasts() throws IOException {
-        NodeMetrics metrics = new NodeMetrics(sampler);
+        NodeMetrics metrics = new NodeMetrics(Diagnosed.of(sampler));
         show(
                 "annotations: {kubepods-exporter/accept: 'throttled, pod_throttled, typo'}",
                 "",
@@ -29,7 +30,7 @@ class OwnerSeriesTest extends EndsNode {
 
     @Test
     void aPodWithoutACgroupKeepsItsWorkloadAndWhatItAccepts() throws IOException {
-        NodeMetrics metrics = new NodeMetrics(sampler);
+        NodeMetrics metrics = new NodeMetrics(Diagnosed.of(sampler));
         String metadata =
                 "annotations: {kubepods-exporter/accept: evicted}, ownerReferences: [{kind: StatefulSet, name: db, controller: true}]";
         end(metadata, "", EVICTED + ", " + exit(1, 137, "Error"));

@@ -5,11 +5,11 @@ import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.report.reporter.ProblemTracker;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
@@ -111,9 +111,9 @@ class ProblemSeriesTest extends EndsNode {
         List<String> series = scrapeAfter(1);
         assertEquals(ProblemTracker.MAX_PROBLEMS, series.size());
         assertTrue(series.contains(NEAR_LIMIT));
-        assertEquals(201, sampler.status().droppedProblems());
+        assertEquals(201, Diagnosed.of(sampler).droppedProblems());
         assertEquals(series, scrapeAfter(1));
-        assertEquals(201, sampler.status().droppedProblems());
+        assertEquals(201, Diagnosed.of(sampler).droppedProblems());
     }
 
     private static String eight(String format) {
@@ -125,17 +125,17 @@ class ProblemSeriesTest extends EndsNode {
         run(2);
         use(1_000, containerPath(1, 1), containerPath(2, 2));
         ticks(2);
-        ProblemTracker tracker = new ProblemTracker(new Reports(sampler)::pod, pod -> {
+        ProblemTracker tracker = new ProblemTracker(Diagnosed.reports(sampler)::pod, pod -> {
             if (pod.name().equals("p1")) {
                 throw new IllegalStateException("a bug");
             }
         });
         assertEquals(
                 List.of("p2"),
-                sampler.sample(model -> tracker.update(new Reports(sampler).diagnosis(), nanos())).stream()
+                sampler.sample(model -> tracker.update(Diagnosed.of(sampler).diagnosis(), nanos())).stream()
                         .map(each -> each.pod())
                         .toList());
-        assertEquals(1, sampler.status().checkFailures());
+        assertEquals(1, Diagnosed.of(sampler).failures().count());
     }
 
     /** Returns the label values of each series. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.Seed;
 import io.kubepods.agent.contract.Contract;
@@ -13,7 +14,6 @@ import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.PodReport;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,13 +104,13 @@ class AdviceApiTest extends PodsFileScenario {
     }
 
     private String advice() {
-        AdviceReport report = new Reports(sampler).advice();
+        AdviceReport report = Diagnosed.reports(sampler).advice();
         assertEquals(AdviceText.of(report), AdviceText.of(Rendered.readBack(report, AdviceReport.class)));
         return AdviceText.of(report);
     }
 
     private String explain(String container) {
-        PodReport report = PodSearch.explain(sampler, container);
+        PodReport report = PodSearch.explain(Diagnosed.of(sampler), container);
         assertEquals(
                 ExplainText.of(report, ProblemText.MAX_COLUMNS),
                 ExplainText.of(Rendered.readBack(report, PodReport.class), ProblemText.MAX_COLUMNS));
@@ -272,7 +272,7 @@ class AdviceApiTest extends PodsFileScenario {
 
     @Test
     void marginsAndFloorsAreSettings() throws IOException {
-        sampler.settings().adviseWith(new AdviceSettings(0.2, 1, 700, 1_536 * MIB), true);
+        Diagnosed.of(sampler).adviseWith(new AdviceSettings(0.2, 1, 700, 1_536 * MIB), true);
         run(610);
         assertEquals(184.0 * MIB, gauge("log", "memory_recommended_limit_bytes"));
         assertEquals(1_536.0 * MIB, gauge("api", "memory_recommended_request_bytes"));
@@ -324,7 +324,7 @@ class AdviceApiTest extends PodsFileScenario {
         changePods("\"spec\": {", """
             "spec": {"initContainers": [{"name": "init", "resources": {"requests": {"memory": "2112Mi"}}}],""");
         run(610);
-        assertEquals(0, new Reports(sampler).advice().surplusBytes());
+        assertEquals(0, Diagnosed.reports(sampler).advice().surplusBytes());
         assertEquals(2_112.0 * MIB, gauge("", "memory_recommended_request_bytes"));
     }
 
@@ -385,10 +385,11 @@ class AdviceApiTest extends PodsFileScenario {
         run(700);
 
         Set<String> choices = Set.of("setting", "change");
-        new JsonFields(advice, Set.of(), choices).read(Rendered.json(new Reports(sampler).advice()));
+        new JsonFields(advice, Set.of(), choices)
+                .read(Rendered.json(Diagnosed.reports(sampler).advice()));
         new JsonFields(explain, Set.of(), choices)
-                .read(sampler.sample(model ->
-                        Rendered.json(PodSearch.explain(sampler, "order-0")).retain("recommended")));
+                .read(sampler.sample(model -> Rendered.json(PodSearch.explain(Diagnosed.of(sampler), "order-0"))
+                        .retain("recommended")));
         advice.check();
         explain.check();
     }

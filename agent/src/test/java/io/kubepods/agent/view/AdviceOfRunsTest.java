@@ -5,11 +5,10 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.ends.termination.Terminations;
-import io.kubepods.measure.node.NodeModel;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -129,10 +128,9 @@ class AdviceOfRunsTest extends PodsFileScenario {
         ticks(610);
         assertEquals(
                 expected,
-                new Reports(sampler)
-                        .advice().containers().get(0).podSettings().stream()
-                                .map(each -> each.setting() + " " + each.recommended())
-                                .collect(Collectors.joining()));
+                Diagnosed.reports(sampler).advice().containers().get(0).podSettings().stream()
+                        .map(each -> each.setting() + " " + each.recommended())
+                        .collect(Collectors.joining()));
         assertEquals(
                 series,
                 RandomAdvice.gauges(sampler).getOrDefault("p1//memory_recommended_limit_bytes", Double.NaN) / MIB);
@@ -144,7 +142,7 @@ class AdviceOfRunsTest extends PodsFileScenario {
         pods(pod(1, kind, 2048, ""));
         run(1, 60, 200);
         assertEquals(232, limit(1));
-        assertEquals(1, new Reports(sampler).advice().containers().size());
+        assertEquals(1, Diagnosed.reports(sampler).advice().containers().size());
     }
 
     @ParameterizedTest
@@ -179,7 +177,7 @@ class AdviceOfRunsTest extends PodsFileScenario {
         pods(pod(1, "Job", 2048, "Error") + pod(2, "Job", 2048, ""));
         run(2, 60, 200);
         assertEquals(2048, limit(2));
-        assertEquals(1, new Reports(sampler).advice().containers().get(0).observedMinutes());
+        assertEquals(1, Diagnosed.reports(sampler).advice().containers().get(0).observedMinutes());
     }
 
     @Test
@@ -190,9 +188,7 @@ class AdviceOfRunsTest extends PodsFileScenario {
         assertEquals(2048, limit(1));
         assertEquals(
                 Duration.ZERO,
-                sampler.recentSample(Long.MAX_VALUE, NodeModel::recommendations)
-                        .get(0)
-                        .observed());
+                Diagnosed.of(sampler).advisor().recommendations().get(0).observed());
         assertFalse(RandomAdvice.gauges(sampler).containsKey("p1/a/requests.cpu"), "is withheld");
     }
 

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Basis.Kind;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.reporter.AdviceSentences;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -65,16 +65,15 @@ class AdviceWithProblemsTest extends PodsFileScenario {
     }
 
     private List<AdviceReport.Setting> memory(String pod) {
-        return new Reports(sampler)
-                .advice().containers().stream()
-                        .filter(each -> each.pod().equals(pod))
-                        .flatMap(AdviceReport.Container::allSettings)
-                        .filter(each -> each.setting().endsWith("memory"))
-                        .toList();
+        return Diagnosed.reports(sampler).advice().containers().stream()
+                .filter(each -> each.pod().equals(pod))
+                .flatMap(AdviceReport.Container::allSettings)
+                .filter(each -> each.setting().endsWith("memory"))
+                .toList();
     }
 
     private List<String> lines(String pod) {
-        return ExplainText.of(PodSearch.explain(sampler, pod), 200)
+        return ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), pod), 200)
                 .lines()
                 .filter(line -> line.matches(" +memory: .*#.*"))
                 .toList();
@@ -111,7 +110,7 @@ class AdviceWithProblemsTest extends PodsFileScenario {
         use(PlainNode.containerPath(1, 1), 900 * MIB);
         run(700);
 
-        String answer = ExplainText.of(PodSearch.explain(sampler, "healthy"), 200);
+        String answer = ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), "healthy"), 200);
         assertEquals(isRaised, !"1Gi".equals(memory("healthy").get(1).recommended()), memory("healthy")::toString);
         assertEquals(isRaised, answer.contains("Raise limits.memory"), answer);
         assertEquals(!isRaised, answer.contains("Set GOMEMLIMIT=921MiB"), answer);
@@ -124,7 +123,7 @@ class AdviceWithProblemsTest extends PodsFileScenario {
 
         assertWithheld();
         assertEquals(List.of(), memory("healthy"));
-        assertEquals(2, new Reports(sampler).advice().unobserved());
+        assertEquals(2, Diagnosed.reports(sampler).advice().unobserved());
     }
 
     /** The plugin of commit 493012cb lowers a withheld value unless its reason begins with these words. */

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
+import io.kubepods.agent.DemoSources;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Format;
@@ -14,7 +16,6 @@ import io.kubepods.agent.support.PlacesOfValue;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.PodReport;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +31,7 @@ class DemoTourTest {
 
     @BeforeAll
     static void start() throws IOException {
-        demo = new Sources(Fixtures.demoConfig(), () -> 0);
+        demo = new DemoSources(Fixtures.demoConfig(), () -> 0);
     }
 
     @AfterAll
@@ -60,7 +61,9 @@ class DemoTourTest {
                         "frontend: 400 ms by others",
                         "auth: 54 ms by its limit",
                         "gateway: "),
-                ContainerOrder.DELAY.sort(new Reports(demo.sampler()).node().containers()).stream()
+                ContainerOrder.DELAY
+                        .sort(Diagnosed.reports(demo.sampler()).node().containers())
+                        .stream()
                         .filter(row -> names.contains(row.container()))
                         .map(row -> row.container() + ": " + ContainerTable.delay(row.cpu()))
                         .toList());
@@ -68,7 +71,7 @@ class DemoTourTest {
 
     @Test
     void theHighRatioSaysWhyItHasNoAlert() {
-        assertTrue(PodSearch.explain(demo.sampler(), "auth")
+        assertTrue(PodSearch.explain(Diagnosed.of(demo.sampler()), "auth")
                 .problems()
                 .get(0)
                 .evidence()
@@ -78,7 +81,7 @@ class DemoTourTest {
     @ParameterizedTest
     @CsvSource({"search, k", "frontend, s", "cart, endless"})
     void aPodsPageBeginsWithItsDelayedContainer(String name, String bar) {
-        PodReport pod = PodSearch.explain(demo.sampler(), name);
+        PodReport pod = PodSearch.explain(Diagnosed.of(demo.sampler()), name);
 
         assertEquals(name, Chart.of(pod).get(0).container());
         assertEquals(bar, requireNonNull(DelayChart.of(pod, name)).bars().get(0).cssClass());
@@ -86,7 +89,7 @@ class DemoTourTest {
 
     @Test
     void theHighRatioGetsNoFixAndNoHigherLimit() throws IOException {
-        PodReport auth = PodSearch.explain(demo.sampler(), "auth");
+        PodReport auth = PodSearch.explain(Diagnosed.of(demo.sampler()), "auth");
         assertEquals("", auth.problems().get(0).fix());
         assertEquals(Set.of("500m"), PlacesOfValue.onPage(auth, "auth", "limits.cpu"));
         assertTrue(scrape("kubepods_container_cpu_recommended_limit_cores").stream()
@@ -103,10 +106,11 @@ class DemoTourTest {
         assertEquals(value, PlacesOfValue.text(gauge));
         assertEquals(
                 Set.of(value),
-                PlacesOfValue.onPage(PodSearch.explain(demo.sampler(), name), name, gauge.label("setting")));
+                PlacesOfValue.onPage(
+                        PodSearch.explain(Diagnosed.of(demo.sampler()), name), name, gauge.label("setting")));
     }
 
     private static List<Sample> scrape(String metric) throws IOException {
-        return Exposition.of(ServedCounters.read(new NodeMetrics(demo.sampler()), Format.TEXT), metric);
+        return Exposition.of(ServedCounters.read(new NodeMetrics(Diagnosed.of(demo.sampler())), Format.TEXT), metric);
     }
 }

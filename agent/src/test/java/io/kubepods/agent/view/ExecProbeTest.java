@@ -2,11 +2,11 @@ package io.kubepods.agent.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,11 +53,10 @@ class ExecProbeTest {
                                 10_000 * busySeconds, 10 * busySeconds, 10 * busySeconds, 990_000 * busySeconds));
                 node.ticks(sampler, 1);
             }
-            List<String> fixes = new Reports(sampler)
-                    .node().containers().get(0).problems().stream()
-                            .filter(each -> each.id().equals("throttled"))
-                            .map(each -> each.fix().substring(0, fix.length()))
-                            .toList();
+            List<String> fixes = Diagnosed.reports(sampler).node().containers().get(0).problems().stream()
+                    .filter(each -> each.id().equals("throttled"))
+                    .map(each -> each.fix().substring(0, fix.length()))
+                    .toList();
             assertEquals(List.of(fix), fixes);
         }
     }

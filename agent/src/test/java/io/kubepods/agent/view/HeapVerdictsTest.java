@@ -6,12 +6,12 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.report.PodReport;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Collectors;
@@ -54,7 +54,7 @@ class HeapVerdictsTest extends PodsFileScenario {
 
     private void assertVerdict(@Nullable String expected) {
         ticks(3);
-        PodReport report = PodSearch.explain(sampler, "shop/cart");
+        PodReport report = PodSearch.explain(Diagnosed.of(sampler), "shop/cart");
         String verdict = Stream.concat(report.problems().stream().map(ProblemLine::of), report.notChecked().stream())
                 .filter(each -> each.contains("heap"))
                 .collect(Collectors.joining());
@@ -100,7 +100,7 @@ class HeapVerdictsTest extends PodsFileScenario {
 
         assertVerdict("grow to 1536Mi.*Raise limits.memory from 1Gi to 2Gi");
         Problem listed =
-                new Reports(sampler).ooms().incidents().get(0).problems().get(0);
+                Diagnosed.reports(sampler).ooms().incidents().get(0).problems().get(0);
         assertEquals("2Gi", listed.edits().get(0).to());
     }
 

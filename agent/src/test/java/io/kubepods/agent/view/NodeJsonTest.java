@@ -2,8 +2,8 @@ package io.kubepods.agent.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.PodsFileScenario;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class NodeJsonTest extends PodsFileScenario {
              "spec": {"containers": [{"name": "cart"}]},
              "status": {"qosClass": "Burstable", "containerStatuses": [{"name": "cart", "containerID": "containerd://%s"}]}}
             """.formatted(UID, ID));
-        JsonNode json = Rendered.json(new Reports(sampler).node());
+        JsonNode json = Rendered.json(Diagnosed.reports(sampler).node());
         assertEquals(
                 "{\"requestedBytes\":0,\"limitsBytes\":0}", json.path("memory").toString());
         assertEquals(

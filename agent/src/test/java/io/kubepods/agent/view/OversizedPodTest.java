@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.report.PodReport;
@@ -52,12 +53,12 @@ class OversizedPodTest extends PodsFileScenario {
         node.oomKills(uid(2), id(2), 1);
         run();
 
-        PodReport usual = PodSearch.explain(sampler, "ci/pod-2");
+        PodReport usual = PodSearch.explain(Diagnosed.of(sampler), "ci/pod-2");
         assertEquals("Burstable", usual.qos().computed());
         assertEquals(1, usual.evictionRank());
         assertFalse(usual.recommended().isEmpty());
 
-        PodReport large = PodSearch.explain(sampler, "ci/pod-1");
+        PodReport large = PodSearch.explain(Diagnosed.of(sampler), "ci/pod-1");
         assertEquals("c0", large.containers().get(0).container());
         assertEquals(1, large.ooms().size());
         assertNull(large.qos().computed());

@@ -3,13 +3,13 @@ package io.kubepods.agent.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.server.http.Request;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.TerminationReport;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,9 +27,9 @@ class PodDriftTest {
     private static NodeReport node() throws IOException {
         SimulatedNode node = new SimulatedNode(NODE);
         try (NodeSampler sampler = node.sampler(Fixtures.pods(NODE))) {
-            new Reports(sampler).node();
+            Diagnosed.reports(sampler).node();
             node.clock.advanceSeconds(100); // a second read confirms the difference
-            return new Reports(sampler).node();
+            return Diagnosed.reports(sampler).node();
         }
     }
 

@@ -6,6 +6,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedClock;
 import io.kubepods.SimulatedNode;
@@ -14,7 +15,6 @@ import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Resource;
-import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.model.Code;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSpec;
@@ -25,7 +25,7 @@ import io.kubepods.model.kubelet.Resources;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
+import io.kubepods.sizing.ResourceSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ public final class RandomAdvice {
     /** The advice in /metrics, by {@code pod/container/name}. */
     static Map<String, Double> gauges(NodeSampler sampler) throws IOException {
         Map<String, Double> gauges = new HashMap<>();
-        for (Exposition.Sample each : Exposition.scrape(new NodeMetrics(sampler))) {
+        for (Exposition.Sample each : Exposition.scrape(new NodeMetrics(Diagnosed.of(sampler)))) {
             if (each.name().contains("_recommend")) {
                 String name = each.labels().getOrDefault("setting", each.name().replaceFirst("kubepods_[a-z]+_", ""));
                 gauges.put(
@@ -106,7 +106,7 @@ public final class RandomAdvice {
                 sampler.sample(model -> 0);
             }
             Map<String, Double> gauges = gauges(sampler);
-            AdviceReport report = new Reports(sampler).advice();
+            AdviceReport report = Diagnosed.reports(sampler).advice();
             assertEquals(loads.size(), report.containers().size());
             List<Pasted> all = new ArrayList<>();
             for (ObjectNode pod : pods) {
@@ -234,7 +234,7 @@ public final class RandomAdvice {
         ObjectNode after = pod.deepCopy();
         ObjectNode lowered = pod.deepCopy();
         for (PodReport.Recommended advice :
-                PodSearch.explain(sampler, "default/" + name).recommended()) {
+                PodSearch.explain(Diagnosed.of(sampler), "default/" + name).recommended()) {
             String text = String.join("\n", AdviceText.block(advice)) + "\n";
             String context = pod + "\n" + advice + "\n" + text;
             assertTrue(

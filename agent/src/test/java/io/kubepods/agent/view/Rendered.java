@@ -1,5 +1,6 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.server.http.Request;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.server.http.Route;
@@ -37,7 +38,9 @@ final class Rendered {
     }
 
     static Response get(NodeSampler sampler, String path, Map<String, List<String>> query) throws Exception {
-        Route route = new Routes(sampler, "", "1.0", "/metrics").byPath().get(path);
+        Route route = new Routes(Diagnosed.of(sampler), "", "1.0", "/metrics")
+                .byPath()
+                .get(path);
         return Objects.requireNonNull(route).answer(new Request(path, query, ""));
     }
 }

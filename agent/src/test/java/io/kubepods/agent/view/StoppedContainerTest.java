@@ -5,10 +5,10 @@ import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.report.PodReport;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ class StoppedContainerTest extends PodsFileScenario {
     }
 
     private List<String> top() {
-        JsonNode json = Rendered.json(new Reports(sampler).node());
+        JsonNode json = Rendered.json(Diagnosed.reports(sampler).node());
         return StreamSupport.stream(json.path("containers").spliterator(), false)
                 .map(row -> row.path("container").asString() + " " + row.path("running") + " " + row.path("ooms") + " "
                         + row.path("reasons"))
@@ -103,7 +103,7 @@ class StoppedContainerTest extends PodsFileScenario {
 
     @Test
     void canBeExplained() {
-        PodReport cache = PodSearch.explain(sampler, "shop/cache-0/cache");
+        PodReport cache = PodSearch.explain(Diagnosed.of(sampler), "shop/cache-0/cache");
         assertEquals(
                 "[{\"container\":\"cache\",\"restarts\":3,\"running\":false}]",
                 Rendered.json(cache).path("restarts").toString());

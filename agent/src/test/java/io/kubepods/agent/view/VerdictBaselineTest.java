@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.GoldenFile;
+import io.kubepods.agent.DemoSources;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.support.Exposition;
@@ -14,13 +16,12 @@ import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.measure.needs.ResourceSetting;
 import io.kubepods.report.AdviceReport;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
+import io.kubepods.sizing.ResourceSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ class VerdictBaselineTest {
 
     @Test
     void demo() throws IOException {
-        try (Sources node = new Sources(Fixtures.demoConfig(), clock::get);
+        try (Sources node = new DemoSources(Fixtures.demoConfig(), clock::get);
                 NodeSampler sampler = node.sampler()) {
             run(node, sampler, 70);
 
@@ -57,8 +58,8 @@ class VerdictBaselineTest {
 
     private static void assertEachFixHasTheValueOfTheAdvice(NodeSampler sampler) {
         List<Executable> checks = new ArrayList<>();
-        for (AdviceReport.Container advice : new Reports(sampler).advice().containers()) {
-            for (Problem problem : PodSearch.explain(sampler, advice.podPath() + "/" + advice.container())
+        for (AdviceReport.Container advice : Diagnosed.reports(sampler).advice().containers()) {
+            for (Problem problem : PodSearch.explain(Diagnosed.of(sampler), advice.podPath() + "/" + advice.container())
                     .problems()) {
                 String setting = (problem.has(Trait.OF_NODE) ? "requests." : "limits.") + problem.resource();
                 advice.allSettings()
@@ -102,12 +103,12 @@ class VerdictBaselineTest {
         Set<List<String>> exported = exported(sampler);
         StringBuilder text = new StringBuilder();
         List<ContainerReport> rows =
-                ContainerOrder.NAME.sort(new Reports(sampler).node().containers());
+                ContainerOrder.NAME.sort(Diagnosed.reports(sampler).node().containers());
         for (ContainerReport row : rows) {
             row.reasons().forEach(reason -> text.append("top " + row.path() + ": " + reason + "\n"));
         }
         for (String pod : rows.stream().map(ContainerReport::podPath).distinct().toList()) {
-            PodReport report = PodSearch.explain(sampler, pod);
+            PodReport report = PodSearch.explain(Diagnosed.of(sampler), pod);
             Stream.concat(report.problems().stream(), report.notes().stream())
                     .forEach(each ->
                             text.append(each.id() + " " + each.severity() + " " + ProblemLine.of(pod, each) + "\n"));
@@ -115,7 +116,7 @@ class VerdictBaselineTest {
         Set<List<String>> explained = Stream.concat(
                         rows.stream().map(ContainerReport::podPath),
                         exported.stream().map(each -> each.get(0)))
-                .flatMap(pod -> PodSearch.explain(sampler, pod).problems().stream()
+                .flatMap(pod -> PodSearch.explain(Diagnosed.of(sampler), pod).problems().stream()
                         .map(each -> List.of(pod, requireNonNullElse(each.container(), ""), each.id())))
                 .collect(Collectors.toSet());
         assertEquals(explained, exported);

@@ -71,6 +71,40 @@ class PodDiagnosisTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "kubepods-exporter/accepts, accept",
+        "kubepods.io/accept, accept",
+        "kubpods-exporter/accept, accept",
+        "kubepods-exporter/Delay_Treshold, delay-threshold"
+    })
+    void aMisspeltAnnotationIsNamed(String key, String meant) {
+        unready(5, "readinessProbe: {}")
+                .set("/metadata", "annotations: {" + key + ": x, example.com/accept: x, kubepods-exporter/sized: x}")
+                .expect(
+                        "",
+                        key + " has no effect, because the key is kubepods-exporter/" + meant,
+                        "!example.com",
+                        "!sized");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'{}', Put kubepods-exporter/accept into its pod template",
+        "'{kubepods-exporter/accept: throttled}', !has no effect"
+    })
+    void anAnnotationOfTheWorkloadIsNamedUnlessThePodHasItToo(String ofPod, String part) {
+        Scene scene = unready(5, "readinessProbe: {}")
+                .set(
+                        "/metadata",
+                        "annotations: " + ofPod
+                                + ", ownerReferences: [{kind: ReplicaSet, name: web, uid: w, controller: true}]");
+        scene.owners.add(new Controller(
+                "ReplicaSet",
+                Scene.yaml("metadata: {name: web, uid: w, annotations: {kubepods-exporter/accept: throttled}}")));
+        scene.expect("", part);
+    }
+
+    @ParameterizedTest
     @CsvSource({"Complete, ''", "Failed, error"})
     void aFailedAttemptIsOverIfItsJobHasSucceeded(String condition, String id) {
         Scene scene = new Scene()

@@ -17,7 +17,7 @@ public final class Drift implements Check {
                         "A kernel file of the pod or a container has another value than the spec asks for, in two reads in a row. If the file was right before, it must differ for 30 s, because a resize may reach the kernel before the agent."
                                 + " It is only a note if the kubelet is newer than this agent knows.",
                         "Find out what wrote it: a tool on the node, an NRI plugin, or a resize that failed. A new pod gets the spec's values.")
-                .alerts(Trigger.after(Alert.PROBLEM, 29));
+                .alerts(Trigger.afterMinutes(Alert.PROBLEM, 29));
     }
 
     @Override

@@ -9,12 +9,15 @@ import java.util.List;
 public final class InvalidThreshold implements Check {
     private static final String FIX = "Correct the annotation in the pod's template.";
 
+    /** The mildest problem. A note would not show in the dashboards. */
+    private static final int SEVERITY = 1;
+
     @Override
     public Kind kind() {
         return new Kind(
                 "invalid_threshold",
                 Scope.POD,
-                "A note that the annotation `" + Pod.DELAY_THRESHOLD + "` or `" + Pod.MEMORY_THRESHOLD
+                "The annotation `" + Pod.DELAY_THRESHOLD + "` or `" + Pod.MEMORY_THRESHOLD
                         + "` has an invalid value. The agent uses its default.",
                 FIX);
     }
@@ -25,9 +28,10 @@ public final class InvalidThreshold implements Check {
         if (errors.isEmpty()) {
             return Result.FINE;
         }
-        Problem.Builder note = Problem.titled("an annotation has an invalid threshold, so the default applies")
+        Problem.Builder problem = Problem.titled("an annotation has an invalid threshold, so the default applies")
+                .severity(SEVERITY)
                 .fix(FIX);
-        errors.forEach(note::evidence);
-        return Result.of(note);
+        errors.forEach(problem::evidence);
+        return Result.of(problem);
     }
 }

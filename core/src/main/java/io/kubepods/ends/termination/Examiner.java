@@ -63,8 +63,9 @@ final class Examiner {
         KillMatcher kills = new KillMatcher(log, ooms, exit.pod, exit.id, exit.container.name(), status, time);
         boolean wasWatched = clock.wasRunning(time);
         // If two instances of a container are removed between two reads, the ledger may give the kill to the wrong one.
-boolean trustsStatus = isSettled && status.isOomKilled();
-Optional<Termination> own = kills.inOwnPod(id -> trustsStatus ? log.hasEnded(exit.pod.uid(), id) : isKnown(exit, id), wasWatched);
+        boolean trustsStatus = isSettled && status.isOomKilled();
+        Optional<Termination> own =
+                kills.inOwnPod(id -> trustsStatus ? log.hasEnded(exit.pod.uid(), id) : isKnown(exit, id), wasWatched);
         OomIncident oom = own.map(Termination::oom)
                 .orElseGet(() -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
         boolean isOom =

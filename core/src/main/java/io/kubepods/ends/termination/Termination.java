@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param isLimitRaised true if the limit that has caused it has been raised or removed, and otherwise null
  * @param id unique on its node, and kept by every update; null outside a {@link TerminationLog}
  * @param kill null unless this is the record of a kill that the OOM ledger has counted
+ * @param clockStepMillis by how much the wall clock was set forward since {@code time}; null if it has had no step
  */
 public record Termination(
         Instant time,
@@ -46,7 +47,8 @@ public record Termination(
         @Nullable Boolean isOver,
         @Nullable Boolean isLimitRaised,
         @Nullable Long id,
-        @Nullable KillState kill) {
+        @Nullable KillState kill,
+        @Nullable Long clockStepMillis) {
 
     /** Has only what the kernel says about the kill. */
     public static Termination of(OomIncident oom) {
@@ -153,7 +155,23 @@ public record Termination(
                 .laterCause(laterCause)
                 .reviewed(acceptedIds(), isOver != null, isLimitRaised != null)
                 .id(id)
-                .kill(kill);
+                .kill(kill)
+                .clockStepMillis(clockStepMillis);
+    }
+
+    /** Returns this record with a time that can be compared with today's clock. The stored time matches the pod's status instead. */
+    public Termination onCurrentClock() {
+        return clockStepMillis == null
+                ? this
+                : toBuilder()
+                        .time(time.plusMillis(clockStepMillis))
+                        .clockStepMillis(null)
+                        .build();
+    }
+
+    Termination afterClockStep(long millis) {
+        long sum = millis + (clockStepMillis == null ? 0 : clockStepMillis);
+        return toBuilder().clockStepMillis(sum == 0 ? null : sum).build();
     }
 
     public static Builder builder(Instant time, TerminationCause cause) {
@@ -179,6 +197,7 @@ public record Termination(
         private boolean isLimitRaised;
         private @Nullable Long id;
         private @Nullable KillState kill;
+        private @Nullable Long clockStepMillis;
 
         private Builder(Instant time, TerminationCause cause) {
             this.time = time;
@@ -250,6 +269,11 @@ public record Termination(
             return this;
         }
 
+        Builder clockStepMillis(@Nullable Long value) {
+            clockStepMillis = value;
+            return this;
+        }
+
         public Termination build() {
             return new Termination(
                     time,
@@ -269,7 +293,8 @@ public record Termination(
                     isOver ? true : null,
                     isLimitRaised ? true : null,
                     id,
-                    kill);
+                    kill,
+                    clockStepMillis);
         }
     }
 }

@@ -173,7 +173,7 @@ public final class TerminationLog {
 
     /** Adds a record and returns it with its id. If it already has an id, it replaces its earlier version. */
     Termination put(Termination end, long now) {
-        Termination added = insert(end, now);
+        Termination added = insert(withClockStep(end), now);
         // The status shows only the last two instances of a container, so these ends cannot be found again.
         records.stream()
                 .filter(each -> isAlike(each.value, added) && isDetailed(each.value))
@@ -182,6 +182,20 @@ public final class TerminationLog {
                 .forEach(this::retire);
         trimRecords();
         return added;
+    }
+
+    /** A termination can get its record, or another time, after a step of the clock. */
+    private Termination withClockStep(Termination end) {
+        boolean hasKnownTime = values(records)
+                .anyMatch(each ->
+                        Objects.equals(each.id(), end.id()) && each.time().equals(end.time()));
+        return hasKnownTime
+                ? end
+                : end.toBuilder().clockStepMillis(null).build().afterClockStep(clock.jumpSince(end.time()));
+    }
+
+    void noteClockStep(long millis) {
+        updateAll(end -> end.afterClockStep(millis));
     }
 
     /** For a kill that an earlier agent has saved without a termination. */

@@ -11,6 +11,8 @@ import io.kubepods.measure.readers.MemoryReader;
 import io.kubepods.model.kubelet.PodSource;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Connects the parts of this package for the sampler. */
 public final class Terminations {
@@ -27,7 +29,6 @@ public final class Terminations {
         kills = new KillRecords(pods, observations, log, recorder);
         detector = new TerminationDetector(
                 pods, observations, new Killers(model, handlers, observations, clock), log, clock, recorder);
-        model.findServicesWith(observations::serviceWorkingSets);
     }
 
     /** Call before the model forgets the cgroup. */
@@ -43,7 +44,10 @@ public final class Terminations {
 
     /** Call after the OOM ledger's tick. */
     public void tick(OomHistory ooms, long now, long wallMillis) {
-        clock.set(now, wallMillis);
+        long step = clock.set(now, wallMillis);
+        if (step != 0) {
+            log.noteClockStep(step);
+        }
         kills.tick(now);
         detector.tick(ooms, now);
     }
@@ -67,6 +71,21 @@ public final class Terminations {
     /** The time of the last tick. */
     public Instant now() {
         return clock.now();
+    }
+
+    /** The wall clock's time at this moment of the monotonic clock, if it has had no step since the last tick. Empty if no tick is known. */
+    public Optional<Instant> timeAt(long nanos) {
+        return clock.timeAt(nanos);
+    }
+
+    /** The sum of the steps of the wall clock that this agent has noticed, in milliseconds. A step forward is positive. */
+    public long clockStepsMillis() {
+        return clock.allJumpsMillis();
+    }
+
+    /** The last known working set of each system service, by the path of its cgroup. */
+    public Map<String, Long> serviceWorkingSets() {
+        return observations.serviceWorkingSets();
     }
 
     public TerminationLog log() {

@@ -2,6 +2,7 @@ package io.kubepods.ends.termination;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -24,17 +25,37 @@ final class WallClock {
     private long jumpMillis;
 
     private long jumpSeenAt;
+    private long allJumpsMillis;
 
-    void set(long nanos, long millis) {
+    /** Returns the jump since the last call in milliseconds, or 0. */
+    long set(long nanos, long millis) {
         long jump = millis - nowMillis - TimeUnit.NANOSECONDS.toMillis(nanos - nowNanos);
-        if (nowMillis != 0 && Math.abs(jump) > JUMP_MILLIS) {
+        boolean hasJumped = nowMillis != 0 && Math.abs(jump) > JUMP_MILLIS;
+        if (hasJumped) {
             jumpMillis = jump;
             jumpSeenAt = nanos;
+            allJumpsMillis += jump;
         }
         firstNanos = hasTicked ? firstNanos : nanos;
         hasTicked = true;
         nowNanos = nanos;
         nowMillis = millis;
+        return hasJumped ? jump : 0;
+    }
+
+    long allJumpsMillis() {
+        return allJumpsMillis;
+    }
+
+    Optional<Instant> timeAt(long nanos) {
+        return nowMillis == 0
+                ? Optional.empty()
+                : Optional.of(now().plusMillis(TimeUnit.NANOSECONDS.toMillis(nanos - nowNanos)));
+    }
+
+    /** Returns the last jump if the time is from before it, and otherwise 0. */
+    long jumpSince(Instant time) {
+        return age(time).toMillis() == nowMillis - time.toEpochMilli() - jumpMillis ? jumpMillis : 0;
     }
 
     /** The time of the last tick. */

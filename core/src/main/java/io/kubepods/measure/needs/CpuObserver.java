@@ -10,7 +10,7 @@ public final class CpuObserver {
     /** The request covers the usage in all but this share of the time. */
     private static final double ABOVE_REQUEST = 0.05;
 
-    /** With a lower limit, a health check of an idle container may take seconds. In cores. */
+    /** The lowest limit to recommend, in cores. With a lower one, a health check of an idle container may take seconds. */
     private static final double LEAST_LIMIT = 0.1;
 
     /** The share of the start's highest usage that a limit allows. */
@@ -40,19 +40,19 @@ public final class CpuObserver {
 
     private static final double NEARLY_ALL = 0.9;
 
-    /** A request is not raised for less. */
+    /** A request is raised only by at least this many millicores. */
     private static final long FEW_MILLIS = 10;
 
     /** A poll is busier than the sampled periods if its usage is higher by this factor. */
     private static final double BUSIER = 1.25;
 
-    /** 2.5 ms in the five seconds between two polls. */
+    /** A container that uses less is idle. That is 2.5 ms in the five seconds between two polls. */
     private static final double IDLE_CORES = 0.0005;
 
-    /** A burst that comes every ten seconds must not be forgotten in between. */
+    /** How slowly the recent usage fades, so that a burst every ten seconds is not forgotten in between. */
     private static final double FADING_MICROS = 50e6;
 
-    /** Long enough that one throttled burst does not look like work without a pause. */
+    /** The span of the moving average. It is so long that one throttled burst does not look like work without a pause. */
     private static final double AVERAGE_MICROS = 15e6;
 
     private static final double PERIOD_MICROS = 100_000;
@@ -191,7 +191,7 @@ public final class CpuObserver {
                 UsageObserver.withoutRaising(millis(cores), limit.amount()),
                 limit.basis().kind() == Kind.THROTTLED ? Kind.THROTTLED : Kind.USUAL_CPU);
         if (contended.count() >= CONTENDED_MINUTES) {
-            // Waiting is not all demand: a task may wait long for a short piece of work.
+            // Adds at most as much as it uses, because a task may wait long for a short piece of work.
             long more = Math.max(millis(cores + Math.min(cores, waitingShare)), (long) (LEAST_RAISE * now));
             Basis basis = new Basis(Kind.CPU_CONTENTION, Math.round(100 * waitingShare));
             need = new Need(millis(cores + waitingShare) > now ? more : now, basis, null);

@@ -40,7 +40,7 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
             return least > amount ? new Need(least, new Basis(kind), doubt) : this;
         }
 
-        /** Small differences are not worth a rollout. */
+        /** Keeps the current value if the need is within the tolerance, because a small difference is not worth a rollout. */
         public Need settled(long now, double tolerance) {
             if (basis.kind().isLowerBound()) {
                 return withAmount(Math.max(amount, now));
@@ -48,7 +48,7 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
             return now > 0 && amount >= 0.9 * now && amount <= now + tolerance ? withAmount(now) : this;
         }
 
-        /** One start that was seen is enough. Other doubts stay. */
+        /** Adds the need of an earlier instance. If the start of either was seen, the start counts as known. Other doubts stay. */
         private Need and(Need earlier) {
             if (amount == Quantities.ABSENT || earlier.amount == Quantities.ABSENT) {
                 return amount == Quantities.ABSENT ? earlier : this;

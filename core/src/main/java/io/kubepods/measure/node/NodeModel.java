@@ -2,14 +2,11 @@ package io.kubepods.measure.node;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupName;
-import io.kubepods.measure.CheckFailures;
-import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.audit.Audit.Verdict;
 import io.kubepods.measure.audit.Auditor;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.NodeFacts;
 import io.kubepods.measure.host.Host;
-import io.kubepods.measure.needs.PodRecommendation;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.model.kubelet.Pod;
@@ -25,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +44,7 @@ public final class NodeModel {
     private final Host.Source host;
     private List<NodeState> node;
     private long generation = -1;
-    /** Pods in which a cgroup was created or deleted, or a sandbox was recognised, since {@link #rename}. */
+    /** Pods in which a cgroup was created or deleted, or a sandbox was recognised, since {@link #refreshNames}. */
     private final Set<PodState> outdated = new LinkedHashSet<>();
 
     private boolean haveSlicesChanged = true;
@@ -58,12 +54,8 @@ public final class NodeModel {
     private long podsCurrentAt;
     private long podsAgeNanos;
     private DiskSpace diskSpace = DiskSpace.OFF;
-    private List<PodRecommendation> recommendations = List.of();
-    private Supplier<Map<String, Long>> services = Map::of;
 
     public final CpuUsers cpuUsers = new CpuUsers();
-    public final CheckFailures checkFailures = new CheckFailures();
-    public Thresholds thresholds = Thresholds.DEFAULT;
 
     public NodeModel(String kernel, int pageSize, NodeMemory memory, Auditor auditor, Host.Source host) {
         this.host = host;
@@ -142,28 +134,6 @@ public final class NodeModel {
         return shownSystemCgroups;
     }
 
-    /** The last known working set of each system service, by the path of its cgroup. */
-    public Map<String, Long> serviceWorkingSets() {
-        return services.get();
-    }
-
-    /** The same list as long as no value changes. */
-    public List<PodRecommendation> recommendations() {
-        return recommendations;
-    }
-
-    /** Also finds that of a pod without a cgroup. */
-    public @Nullable PodRecommendation recommendation(String namespace, String pod) {
-        return recommendations.stream()
-                .filter(each -> each.pod().equals(pod) && each.namespace().equals(namespace))
-                .findFirst()
-                .orElse(null);
-    }
-
-    public void setRecommendations(List<PodRecommendation> latest) {
-        recommendations = latest;
-    }
-
     public DiskSpace diskSpace() {
         return diskSpace;
     }
@@ -171,10 +141,6 @@ public final class NodeModel {
     public void setDiskSpace(DiskSpace latest) {
         diskSpace = latest;
         shownPods().forEach(pod -> pod.setDiskSpace(latest));
-    }
-
-    public void findServicesWith(Supplier<Map<String, Long>> workingSets) {
-        services = workingSets;
     }
 
     public void setSystemCgroups(List<Cgroup> cgroups) {
@@ -365,7 +331,7 @@ public final class NodeModel {
         }
     }
 
-    /** True if cgroups or the API's pods have changed since the last {@link #rename}. */
+    /** True if cgroups or the API's pods have changed since the last {@link #refreshNames}. */
     public boolean mayNeedNames(PodSource source) {
         return haveSlicesChanged || !outdated.isEmpty() || source.generation() != generation;
     }
@@ -375,7 +341,7 @@ public final class NodeModel {
      *
      * @return the pods that have changed, also those whose last cgroup was deleted
      */
-    public List<PodState> rename(PodSource source) {
+    public List<PodState> refreshNames(PodSource source) {
         long latest = source.generation();
         Set<String> uids = source.changedSince(generation);
         generation = latest;
@@ -387,7 +353,7 @@ public final class NodeModel {
         }
         List<PodState> changed = new ArrayList<>();
         for (PodState pod : candidates) {
-            if (pod.rename(source) || outdated.contains(pod)) {
+            if (pod.refreshNames(source) || outdated.contains(pod)) {
                 shown.update(pod, changed);
             }
         }

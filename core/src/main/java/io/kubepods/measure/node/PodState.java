@@ -10,8 +10,6 @@ import io.kubepods.linux.procfs.NetworkNamespace;
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.AuditedPod;
 import io.kubepods.measure.audit.Auditor;
-import io.kubepods.measure.needs.PodRecommendation;
-import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.PodDisk;
 import io.kubepods.measure.throttling.PodCpu;
@@ -46,7 +44,6 @@ public final class PodState implements AuditedPod {
     private int revision;
     private int evictionRank;
     private DiskSpace diskSpace = DiskSpace.OFF;
-    private @Nullable PodRecommendation recommendation;
 
     PodState(String uid) {
         this.uid = uid;
@@ -271,19 +268,6 @@ public final class PodState implements AuditedPod {
         return audit;
     }
 
-    /** The recommendations for its containers, also for those that do not run now. */
-    public List<Recommendation> recommendations() {
-        return recommendation == null
-                ? List.of()
-                : recommendation.containers().stream()
-                        .filter(each -> !each.isOfShortRuns())
-                        .toList();
-    }
-
-    public void setRecommendation(@Nullable PodRecommendation recommendation) {
-        this.recommendation = recommendation;
-    }
-
     public ThrottleWindow throttle() {
         return cpu.window();
     }
@@ -301,7 +285,7 @@ public final class PodState implements AuditedPod {
     }
 
     /** Looks up the names of the pod and its containers again. Returns true if anything has changed. */
-    boolean rename(PodSource source) {
+    boolean refreshNames(PodSource source) {
         Pod found = source.find(uid);
         // A pod deleted from the API keeps its name as long as its cgroup exists.
         Pod named = found != null || pod == null ? found : pod.ending();

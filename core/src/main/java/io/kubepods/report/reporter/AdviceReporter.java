@@ -5,11 +5,7 @@ import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.host.CpuHog;
 import io.kubepods.measure.needs.Basis;
-import io.kubepods.measure.needs.PodRecommendation;
-import io.kubepods.measure.needs.Recommendation;
 import io.kubepods.measure.needs.Resource;
-import io.kubepods.measure.needs.ResourceSetting;
-import io.kubepods.measure.needs.SideEffect;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.NodeState;
 import io.kubepods.model.Code;
@@ -19,6 +15,10 @@ import io.kubepods.report.AdviceReport;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
+import io.kubepods.sizing.PodRecommendation;
+import io.kubepods.sizing.Recommendation;
+import io.kubepods.sizing.ResourceSetting;
+import io.kubepods.sizing.SideEffect;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +54,8 @@ public final class AdviceReporter {
         for (ContainerReport container : diagnosed.containers()) {
             Set<Resource> lacking = lacking(container.problems());
             if (!lacking.isEmpty()) {
-                // Also without a recommendation, or a plugin would lower the value by earlier days.
+                // Adds a row even without a recommendation. Otherwise a plugin would lower the value because of earlier
+                // days.
                 String pod = container.namespace() + "/" + container.pod();
                 String name = pod + "/" + container.container();
                 Row row = rows.get(name);
@@ -122,7 +123,7 @@ public final class AdviceReporter {
                 advice.notes().stream().map(AdviceSentences::of).toList());
     }
 
-    /** The container's block. */
+    /** The recommended resources of one container, for its pod's page. */
     static PodReport.Recommended recommended(Recommendation measured, Diagnosis ofPod) {
         List<Problem> problems = ofPod.about(measured.container()).problems();
         Recommendation advice = measured.withProblems(lacking(problems));
@@ -139,7 +140,7 @@ public final class AdviceReporter {
                 notes.stream().map(AdviceSentences::of).toList());
     }
 
-    /** The request that a culprit's use suggests would be above its new limit, and Kubernetes rejects that. */
+    /** Shows the CPU values of a culprit's fix instead of the measured ones. The measured request would be above the new limit, which Kubernetes rejects. */
     private static AdviceReport.Setting withCulpritsFix(
             AdviceReport.Setting setting, String container, Diagnosis ofPod) {
         List<Edit> edits = ofPod.problems().stream()

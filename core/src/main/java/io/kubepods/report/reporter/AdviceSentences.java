@@ -3,9 +3,9 @@ package io.kubepods.report.reporter;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.measure.needs.Basis;
-import io.kubepods.measure.needs.ResourceSetting;
-import io.kubepods.measure.needs.SideEffect;
 import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.sizing.ResourceSetting;
+import io.kubepods.sizing.SideEffect;
 
 /** Gives the reasons and side effects of recommended values. */
 public final class AdviceSentences {

@@ -120,7 +120,7 @@ public record AlertReporter(List<AlertStatus> all, Blames blames, Instant now) {
         return blames.of(status.alert() == Alert.NODE_CPU_CONTENTION ? Resource.CPU : Resource.MEMORY);
     }
 
-    /** A culprit's own problem has its fix. A system service has no page, so its use is here. */
+    /** The sentence about a crowded node. It has the use only of a system service, because a pod has that in its own problem. */
     private String crowded(AlertStatus status) {
         AlertLabels labels = status.labels();
         String open = status.alert().ruleName() + " is open for the node, with "
@@ -219,7 +219,7 @@ public record AlertReporter(List<AlertStatus> all, Blames blames, Instant now) {
         }
         boolean isMild = !trigger.countsTerminations()
                 && (problem.severity() < trigger.leastSeverity()
-                        || !problem.course().isNews());
+                        || !problem.history().mayOpenAlert());
         return isMild ? trigger.alert().ruleName() + " opens only if it gets worse." : condition(trigger);
     }
 

@@ -21,6 +21,7 @@ import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.NodeMemory;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.AbstractList;
@@ -30,6 +31,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +40,15 @@ final class FactsCollector {
     private static final Duration RECENT = Duration.ofHours(1);
 
     private final NodeModel model;
+    private final Function<@Nullable Pod, Thresholds> thresholdsOf;
     private final Instant now;
     private final Facts.Node node;
     private final List<PodState> withSpec;
     private final Map<PodState, Facts.Neighbour> uses = new HashMap<>();
 
-    FactsCollector(NodeModel model, Blames blames, List<Termination> ends, Instant now) {
-        this.model = model;
+    FactsCollector(DiagnosisInputs inputs, Blames blames, List<Termination> ends, Instant now) {
+        model = inputs.model();
+        thresholdsOf = inputs.thresholds();
         this.now = now;
         withSpec =
                 model.shownPods().stream().filter(pod -> pod.spec().isKnown()).toList();
@@ -60,7 +64,7 @@ final class FactsCollector {
                 model.statusAge());
     }
 
-    /** An OOM handler may also kill on a node that has enough memory. */
+    /** True if the node lacked memory. The kill of an OOM handler does not count, because it may also act on a node that has enough. */
     private static boolean isShortage(Termination end) {
         return end.shortage() != null && end.cause() != TerminationCause.KILLED;
     }
@@ -75,14 +79,14 @@ final class FactsCollector {
         return new Facts.Neighbour(pod.toString(), measure(pod));
     }
 
-    /** Those of the pod, and of each container that runs or is in the spec. */
+    /** Returns the facts of the pod, and of each container that runs or is in the spec. */
     List<Facts> of(PodState pod) {
         List<ContainerState> containers = model.shownContainersOf(pod);
         List<Measurements> running = uses.containsKey(pod) ? uses.get(pod).running() : measure(pod);
         Facts.PodCgroup cgroup =
                 cgroup(pod.cgroup(), sharedMemory(containers.isEmpty() ? pod.containers() : containers));
         Facts.Network network = network(pod, containers);
-        Thresholds thresholds = model.thresholds.of(pod.pod());
+        Thresholds thresholds = thresholdsOf.apply(pod.pod());
         List<Facts.Neighbour> others = neighbours(pod);
         Map<@Nullable String, Facts.Files> files = new LinkedHashMap<>();
         files.put(null, files(pod.audit()));

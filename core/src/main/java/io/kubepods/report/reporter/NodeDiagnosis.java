@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ public final class NodeDiagnosis {
     private final NodeModel model;
     private final Advisor advisor;
     private final Function<String, @Nullable Pod> pods;
+    private final Consumer<RuntimeException> onFailure;
     private final Instant now;
     private final FactsCollector facts;
 
@@ -37,21 +39,22 @@ public final class NodeDiagnosis {
     /** By the uid of the pod. */
     private final Map<String, List<EndProblems.Judged>> judged = new HashMap<>();
 
-    /** @param pods finds a pod by its uid; null if the API does not have it */
-    public NodeDiagnosis(
-            NodeModel model,
-            Advisor advisor,
-            Blames blames,
-            List<Termination> terminations,
-            Function<String, @Nullable Pod> pods,
-            Instant now) {
-
-        this.model = model;
-        this.advisor = advisor;
-        this.pods = pods;
+    public NodeDiagnosis(DiagnosisInputs inputs, Blames blames, List<Termination> terminations, Instant now) {
+        model = inputs.model();
+        advisor = inputs.advisor();
+        pods = inputs.pods();
+        onFailure = inputs.onFailure();
         this.now = now;
-        facts = new FactsCollector(model, blames, terminations, now);
+        facts = new FactsCollector(inputs, blames, terminations, now);
         ends = terminations;
+    }
+
+    Advisor advisor() {
+        return advisor;
+    }
+
+    void fail(RuntimeException bug) {
+        onFailure.accept(bug);
     }
 
     NodeModel model() {
@@ -86,9 +89,9 @@ public final class NodeDiagnosis {
         return RaiseValues.addTo(problem, advisor, namespace, name, pods.apply(uid));
     }
 
-    /** Its fixes lack the recommended values. Call within {@link #guarded}. */
+    /** Its fixes lack the recommended values. The caller handles a failure. */
     Diagnosis withoutValues(PodState pod) {
-        return Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()), model.checkFailures::add);
+        return Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()), onFailure);
     }
 
     /** For a pod without a cgroup. */
@@ -98,23 +101,18 @@ public final class NodeDiagnosis {
     }
 
     List<Harm> harms(PodHarms pod, List<Problem> problems) {
-        try {
-            return pod.of(
-                    problems,
-                    judged(pod.uid(), pod.namespace(), pod.name()),
-                    each -> withValues(each, pod.uid(), pod.namespace(), pod.name()));
-        } catch (RuntimeException bug) {
-            model.checkFailures.add(bug);
-            return List.of();
-        }
+        return pod.of(
+                problems,
+                judged(pod.uid(), pod.namespace(), pod.name()),
+                each -> withValues(each, pod.uid(), pod.namespace(), pod.name()));
     }
 
     /** A bug outside the checks costs only the verdicts on one pod. */
-    Diagnosis guarded(Supplier<Diagnosis> diagnosis) {
+    private Diagnosis guarded(Supplier<Diagnosis> diagnosis) {
         try {
             return diagnosis.get();
         } catch (RuntimeException bug) {
-            model.checkFailures.add(bug);
+            fail(bug);
             return new Diagnosis(List.of(), List.of(), List.of(Diagnosis.failure("all problems", bug)), true);
         }
     }
@@ -144,7 +142,7 @@ public final class NodeDiagnosis {
                         end -> end.podUid().equals(uid) || end.isOver() != null
                                 ? since(end)
                                 : sinceEarlierPod(end, pods.apply(uid)),
-                        model.checkFailures::add));
+                        onFailure));
     }
 
     private EndProblems.Since sinceEarlierPod(Termination end, @Nullable Pod successor) {

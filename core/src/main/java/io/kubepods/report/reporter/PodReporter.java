@@ -108,7 +108,7 @@ public final class PodReporter {
                         lines(pod, diagnosis, each -> each.id().equals(LeftoverFiles.ID))
                                 .findFirst()
                                 .orElse(null))
-                .recommended(pod.recommendations().stream()
+                .recommended(node.advisor().ofContainers(pod).stream()
                         .filter(each -> isAsked.test(each.container()))
                         .map(each -> AdviceReporter.recommended(each, diagnosis))
                         .toList())

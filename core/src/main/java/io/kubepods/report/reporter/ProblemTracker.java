@@ -44,7 +44,7 @@ public final class ProblemTracker {
     private static final long ROUND_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int MIN_PODS_AT_ONCE = 24;
 
-    /** A problem near its threshold comes and goes. It keeps its series and its level for so long. */
+    /** A problem keeps its series and its level for this long, because one near its threshold comes and goes. */
     private static final long HELD_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private static final Duration END_WITHOUT_CGROUP = Duration.ofHours(1);
@@ -88,7 +88,7 @@ public final class ProblemTracker {
 
         int hashOfEnds;
 
-        /** Until the API has named a container, its name is the start of its id, and the checks may lack its spec and annotation. */
+        /** Drops the held problems that were found without the container's name, its spec or the current annotation. */
         void forgetOutdated(@Nullable Pod next) {
             if (next != null && (version == null || !next.accepted().equals(version.accepted()))) {
                 held.clear();
@@ -138,19 +138,28 @@ public final class ProblemTracker {
                 pod.turn = ++turns;
                 pod.version = version;
                 pod.hashOfEnds = ends;
-                List<Problem> diagnosed = diagnose(subject, node, time);
-                findHarms(subject, diagnosed, node, time);
-                List<OngoingProblem> found = ongoing(subject, diagnosed, now);
-                if (!found.equals(pod.problems)) {
-                    pod.problems = found;
-                    hasChanged = true;
-                }
+                hasChanged |= refresh(subject, node, now);
             }
             tracked.put(subject.uid, pod);
             all.addAll(pod.problems);
         }
         boolean hasLostPods = all.size() != problems.size() + leftOut.size();
         return hasChanged || hasLostPods ? bounded(all) : problems;
+    }
+
+    /** Returns true if the pod's problems have changed. After a bug, the pod keeps its problems and harms, so that its alerts stay open. */
+    private boolean refresh(Subject subject, NodeDiagnosis node, long now) {
+        List<OngoingProblem> before = subject.tracked.problems;
+        try {
+            List<Problem> diagnosed = diagnose(subject, node, node.now());
+            findHarms(subject, diagnosed, node, node.now());
+            List<OngoingProblem> found = ongoing(subject, diagnosed, now);
+            subject.tracked.problems = found.equals(before) ? before : found;
+            return !found.equals(before);
+        } catch (RuntimeException bug) {
+            node.fail(bug);
+            return false;
+        }
     }
 
     /** Makes the next {@link #update} diagnose these pods, whatever their turn. Returns false if there is none. */
@@ -162,12 +171,17 @@ public final class ProblemTracker {
         return !outdated.isEmpty();
     }
 
-    /** Returns those of the last {@link #update}. */
+    /** For a step of the clock, after which the times in the harms are outdated. */
+    public void invalidateAll() {
+        tracked.values().forEach(each -> each.turn = 0);
+    }
+
+    /** Returns the harms of the last {@link #update}. */
     public List<Harm> harms() {
         return tracked.values().stream().flatMap(pod -> pod.harms.stream()).toList();
     }
 
-    /** After a restart, only its records may have the pod's names yet. Without its harms, its alerts would count as cured. */
+    /** Takes the pod's names from its terminations if the API has not named it yet, as after a restart. Otherwise its alerts would count as cured. */
     private void findHarms(Subject subject, List<Problem> problems, NodeDiagnosis node, Instant time) {
         Optional<Termination> named = subject.namespace.isEmpty()
                 ? node.ends().stream()
@@ -214,8 +228,10 @@ public final class ProblemTracker {
         return new Subject(uid, namespace, name, state, known == null ? new Tracked() : known);
     }
 
-    /** A rollout that has replaced a failing pod should soon end its alerts. An evicted pod can stay in the API for weeks. A Job may have
-     * succeeded on another node. */
+    /**
+     * True while a termination is a problem of a pod without a cgroup. That lasts an hour, because an evicted pod can stay in the API for weeks. It lasts
+     * ten minutes for a deleted pod, which a rollout may have cured, and for a failed pod of a Job, which may have succeeded on another node.
+     */
     private boolean isRecent(Termination end, Instant time) {
         Pod pod = pods.apply(end.podUid());
         boolean isDeleted = pod == null || pod.lifecycle().isDeleted();
@@ -233,11 +249,8 @@ public final class ProblemTracker {
                     ? node.ofEnded(subject.uid, subject.namespace, subject.name).problems()
                     : List.of();
         }
-        return node.guarded(() -> {
-                    beforeDiagnosis.accept(state);
-                    return node.withoutValues(state);
-                })
-                .problems();
+        beforeDiagnosis.accept(state);
+        return node.withoutValues(state).problems();
     }
 
     /** Adds the problems that are still held. Ends are not held, because they do not come and go. */
@@ -273,7 +286,7 @@ public final class ProblemTracker {
         return List.copyOf(worst.values());
     }
 
-    /** The metric has no text, which would stay in the heap for minutes. */
+    /** Drops the sentences, which the metric does not need. They would stay in the heap for minutes. */
     private static Problem withoutText(Problem problem) {
         return Problem.titled("")
                 .id(problem.id())
@@ -296,7 +309,7 @@ public final class ProblemTracker {
                 .thenComparing(OngoingProblem::container)
                 .thenComparing(OngoingProblem::id));
         Set<OngoingProblem> before = leftOut;
-        leftOut = Set.copyOf(FAIR.trim(all, MAX_PROBLEMS));
+        leftOut = Set.copyOf(FAIR.trim(all, MAX_PROBLEMS, each -> each.level() != Level.INFO));
         dropped += leftOut.stream().filter(each -> !before.contains(each)).count();
         if (!all.equals(problems)) {
             problems = List.copyOf(all);

@@ -7,7 +7,6 @@ import io.kubepods.PlainNode;
 import io.kubepods.PlainNode.Event;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.Terminations;
-import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.SampledNode;
 import io.kubepods.sampler.SavedState;
 import java.time.Instant;
@@ -172,13 +171,13 @@ public final class OomNode {
     public Map<String, String> shown() {
         return node.sampler.sample(model -> {
             Map<String, String> shown = new HashMap<>();
-            for (OomSeries ooms : new Reports(node.sampler).oomTotals().containers()) {
+            for (OomSeries ooms : node.sampler.oomTotals().containers()) {
                 shown.put(ooms.pod() + "/" + ooms.container(), text(ooms.counts()));
             }
-            for (OomSeries ooms : new Reports(node.sampler).oomTotals().pods()) {
+            for (OomSeries ooms : node.sampler.oomTotals().pods()) {
                 shown.put(ooms.pod(), text(ooms.counts()));
             }
-            for (OomTotals.Slice slice : new Reports(node.sampler).oomTotals().slices()) {
+            for (OomTotals.Slice slice : node.sampler.oomTotals().slices()) {
                 shown.put(slice.label(), text(slice.counts()));
             }
             return shown;
@@ -192,7 +191,7 @@ public final class OomNode {
     /** Returns the time of the last OOM at its own limit for each container that has one. */
     Map<String, Instant> lastOoms() {
         Map<String, Instant> times = new HashMap<>();
-        for (OomSeries ooms : new Reports(node.sampler).oomTotals().containers()) {
+        for (OomSeries ooms : node.sampler.oomTotals().containers()) {
             times.computeIfAbsent(ooms.container(), name -> ooms.counts().last(OomCause.CONTAINER_LIMIT));
         }
         return times;

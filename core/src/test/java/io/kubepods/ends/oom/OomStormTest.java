@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.Seed;
 import io.kubepods.sampler.NodeScenario;
-import io.kubepods.sampler.Reports;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -103,9 +102,8 @@ class OomStormTest extends NodeScenario {
     private Map<Integer, Long> shown(boolean kills) {
         return node.sampler.sample(model -> {
             Map<Integer, Long> shown = new TreeMap<>();
-            List<OomSeries> all =
-                    new ArrayList<>(new Reports(node.sampler).oomTotals().containers());
-            all.addAll(new Reports(node.sampler).oomTotals().pods());
+            List<OomSeries> all = new ArrayList<>(node.sampler.oomTotals().containers());
+            all.addAll(node.sampler.oomTotals().pods());
             for (OomSeries ooms : all) {
                 for (int pod = 1; pod <= PODS; pod++) {
                     if (ooms.pod().equals(uid(pod))) {

@@ -4,6 +4,7 @@ import static io.kubepods.PlainNode.containerPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
 import io.kubepods.diagnosis.Problem;
@@ -11,7 +12,6 @@ import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.ThreadUse;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +101,8 @@ class ThreadsTest {
     })
     void theCollectorIsKnownByItsThreads(String name, int percent, String problem) throws IOException {
         run("java", 20, name, percent);
-        List<Problem> problems = new Reports(sampler).node().containers().get(0).problems();
+        List<Problem> problems =
+                Diagnosed.reports(sampler).node().containers().get(0).problems();
         assertEquals(problem, problems.stream().map(Problem::id).collect(Collectors.joining()));
     }
 

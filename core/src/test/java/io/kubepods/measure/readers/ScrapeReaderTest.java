@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.NodeModel;
@@ -63,8 +64,9 @@ class ScrapeReaderTest extends NodeScenario {
     }
 
     private long recommendedMemoryMib() {
-        return node.sampler
-                        .recentSample(Long.MAX_VALUE, NodeModel::recommendations)
+        return Diagnosed.of(node.sampler)
+                        .advisor()
+                        .recommendations()
                         .get(0)
                         .containers()
                         .get(0)

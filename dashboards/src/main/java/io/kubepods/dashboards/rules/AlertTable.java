@@ -28,14 +28,17 @@ final class AlertTable {
 
     private static final String SETTING = "{{ $labels.setting }}";
 
-    /** Batch pods without a workload may have any limits at once, so none of those is an old one. */
+    private static final String IF_POD_LIMIT =
+            "\n{{- if match \"^spec\" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}";
+
+    /** Selects the alerts whose limit can be an old one. Batch pods without a workload are left out, because they may have many limits at once. */
     private static final String WITH_A_LIMIT =
             "limit!=\"\", workload!=\"" + Owner.ANY_BATCH_POD + "\"" + HAS_OWN_NAMESPACE;
 
     private static final String IF_BATCH_PODS = "{{ if eq $labels.workload \"" + Owner.ANY_BATCH_POD + "\" }}";
     private static final String WANTED = ", muted_by=\"\"" + HAS_OWN_NAMESPACE;
 
-    /** A tenant can give a workload any name, and people paste this into a shell. The plugin would take Knative's Service for Kubernetes' own. */
+    /** KIND/NAME without special characters, because people paste it into a shell. Knative's kind Service is left out, or the plugin would look for a core Service. */
     private static final String WORKLOAD_ARGUMENT =
             "{{ print $labels.workload_kind \"/\" $labels.workload | reReplaceAll \"^Service/|[^A-Za-z0-9_./-]\" \"\" }}";
 
@@ -110,15 +113,22 @@ final class AlertTable {
         }
         String noRoom =
                 resource == CPU ? "{{- if gt $value 1e9 }} " + FixWords.ADD_REPLICAS + "\n{{- else if" : "{{- if";
-        return "%s ge $value 1.0 }} %s %s to {{ printf \"%%.0f\" $value }}%s%s.{{ end }}"
-                .formatted(noRoom, FixWords.lead(when), setting, Queries.unit(resource), more);
+        return "%s ge $value 1.0 }} %s %s to {{ printf \"%%.0f\" $value }}%s%s.%s{{ end }}"
+                .formatted(
+                        noRoom,
+                        FixWords.lead(when),
+                        setting,
+                        Queries.unit(resource),
+                        more,
+                        setting.equals(SETTING) ? IF_POD_LIMIT : "");
     }
 
     private Stream<Rule> ofKills() {
-        // The loop of a Job gets only this warning. Its agent may have opened no other alert.
+        // The warning also selects loops, because the muted loop of a Job would otherwise have no alert.
         String kills = "alert=~\"oom|oom_loop\"" + HAS_OWN_NAMESPACE;
         String loops = is(Alert.OOM_LOOP) + WANTED;
-        // Alertmanager holds the warning back during a loop, and would send it after the cure.
+        // The warning leaves out loops that have ended. Alertmanager holds it back during a loop, and would send it
+        // after the cure.
         String endedLoops =
                 series(loops, hold) + "\nunless ignoring (alert, recommended, leak) " + series(kills, SHORT);
         Rule anyKill = ofPod(

@@ -85,7 +85,7 @@ final class ValueQuery {
         return joined() + fraction + withoutOldLimits;
     }
 
-    /** The 0 of a replica without a value must not count as the lowest. */
+    /** Joins the replicas. A replica without a value has 0, which must not count as the lowest. */
     private String joined() {
         if (best.equals("max")) {
             return join(best, values, dropped);

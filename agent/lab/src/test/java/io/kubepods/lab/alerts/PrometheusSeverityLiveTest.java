@@ -1,5 +1,6 @@
 package io.kubepods.lab.alerts;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -27,7 +28,7 @@ class PrometheusSeverityLiveTest {
             node.sampler()
                     .settings()
                     .useWallClock(() -> START.plusSeconds(second).toEpochMilli());
-            NodeMetrics metrics = new NodeMetrics(node.sampler());
+            NodeMetrics metrics = new NodeMetrics(Diagnosed.of(node.sampler()));
             for (; second <= 55 * 60; second += STEP) {
                 node.tick();
                 ruler.scrapeIfDue(metrics, START.plusSeconds(second));

@@ -2,6 +2,7 @@ package io.kubepods.lab.latency;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Fixtures;
@@ -10,11 +11,9 @@ import io.kubepods.alert.OpenAlert;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.linux.kernel.KernelFile;
-import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.throttling.ContainerCpu;
 import io.kubepods.report.OngoingProblem.Level;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,11 +105,10 @@ record Judgement(
                     .containers()
                     .get(0)
                     .cpu());
-            List<Problem> problems = new Reports(sampler)
-                    .node().containers().stream()
-                            .filter(each -> each.pod().equals("web"))
-                            .flatMap(each -> each.problems().stream())
-                            .toList();
+            List<Problem> problems = Diagnosed.reports(sampler).node().containers().stream()
+                    .filter(each -> each.pod().equals("web"))
+                    .flatMap(each -> each.problems().stream())
+                    .toList();
             return new Judgement(
                     run,
                     cpu.delaySeconds(),
@@ -135,9 +133,9 @@ record Judgement(
                 sampleAt = node.clock.nanos() + sampler.samplePeriods();
             }
             if (step % STEPS_PER_SCRAPE == 0) {
-                hasWarned |= sampler.sample(model -> new Reports(sampler).problems()).stream()
+                hasWarned |= sampler.sample(model -> Diagnosed.reports(sampler).problems()).stream()
                         .anyMatch(each -> each.pod().equals("web") && each.level() != Level.INFO);
-                sampler.sample(model -> new Reports(sampler).alerts()).stream()
+                sampler.sample(model -> Diagnosed.reports(sampler).alerts()).stream()
                         .map(OpenAlert::labels)
                         .filter(each -> each.mutedBy() == null)
                         .forEach(each -> alerts.putIfAbsent(
@@ -148,7 +146,7 @@ record Judgement(
     }
 
     private static long advised(NodeSampler sampler, Run run) {
-        return sampler.recentSample(Long.MAX_VALUE, NodeModel::recommendations).stream()
+        return Diagnosed.of(sampler).advisor().recommendations().stream()
                 .filter(each -> each.pod().equals("web"))
                 .flatMap(each -> each.containers().stream())
                 .flatMap(each -> Stream.concat(each.settings().stream(), each.podSettings().stream()))

@@ -31,9 +31,9 @@ final class Fleet {
     private record Subject(Map<String, String> labels, long from, long to) {}
 
     /** A series of the demo. */
-    private record Original(Map<String, String> labels, Course course, double value, double slope) {
+    private record Original(Map<String, String> labels, ProblemHistory history, double value, double slope) {
         double at(long time) {
-            return switch (course) {
+            return switch (history) {
                 case CONSTANT -> value;
                 case NOISY -> value * new SplittableRandom(time).nextDouble(0.9, 1.1);
                 case RISING -> value + slope * (time - BEGIN);
@@ -42,7 +42,7 @@ final class Fleet {
         }
     }
 
-    private enum Course {
+    private enum ProblemHistory {
         CONSTANT,
         NOISY,
         RISING,
@@ -115,13 +115,13 @@ final class Fleet {
                 .toArray();
         double last = values[values.length - 1];
         String name = series.at("/metric/__name__").asString();
-        Course course = name.matches(".*_time(stamp)?_seconds.*")
-                ? Course.EACH_HOUR
+        ProblemHistory history = name.matches(".*_time(stamp)?_seconds.*")
+                ? ProblemHistory.EACH_HOUR
                 : name.matches(".*(_total|_count|_sum|_bucket|:nonzero)")
-                        ? Course.RISING
-                        : last == values[0] ? Course.CONSTANT : Course.NOISY;
+                        ? ProblemHistory.RISING
+                        : last == values[0] ? ProblemHistory.CONSTANT : ProblemHistory.NOISY;
         metrics.computeIfAbsent(name, key -> new ArrayList<>())
-                .add(new Original(labels, course, last, Math.max(0, last - values[0]) / values.length));
+                .add(new Original(labels, history, last, Math.max(0, last - values[0]) / values.length));
     }
 
     private List<Subject> copiesOf(Original original) {

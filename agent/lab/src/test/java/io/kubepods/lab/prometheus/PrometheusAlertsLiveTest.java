@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ class PrometheusAlertsLiveTest {
 
     private static void ask(NodeSampler agent, int second) {
         Set<String> pods = new TreeSet<>();
-        for (ContainerReport row : new Reports(agent).node().containers()) {
+        for (ContainerReport row : Diagnosed.reports(agent).node().containers()) {
             pods.add(row.podPath());
             add(top, new Moment(row.podPath(), second), row.problems());
         }
@@ -75,7 +75,7 @@ class PrometheusAlertsLiveTest {
                 .filter(end -> !end.pod().isEmpty())
                 .forEach(end -> pods.add(end.namespace() + "/" + end.pod()));
         for (String pod : pods) {
-            PodReport report = PodSearch.explain(agent, pod);
+            PodReport report = PodSearch.explain(Diagnosed.of(agent), pod);
             add(explain, new Moment(pod, second), report.problems());
         }
     }

@@ -3,6 +3,7 @@ package io.kubepods.lab.prometheus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.metrics.NodeMetrics;
@@ -111,7 +112,7 @@ class PrometheusOomLiveTest {
     }
 
     private void scrape() throws IOException {
-        for (Sample sample : ServedCounters.read(new NodeMetrics(agent.sampler()), Format.TEXT)) {
+        for (Sample sample : ServedCounters.read(new NodeMetrics(Diagnosed.of(agent.sampler())), Format.TEXT)) {
             if (sample.name().contains("_oom_")) {
                 String labels = sample.labels().entrySet().stream()
                         .map(label -> label.getKey() + "=\"" + label.getValue() + "\"")
@@ -171,7 +172,7 @@ class PrometheusOomLiveTest {
     }
 
     private List<Double> valuesOfApi(String metric) throws IOException {
-        return ServedCounters.read(new NodeMetrics(agent.sampler()), Format.TEXT).stream()
+        return ServedCounters.read(new NodeMetrics(Diagnosed.of(agent.sampler())), Format.TEXT).stream()
                 .filter(sample -> sample.name().equals(metric)
                         && "api".equals(sample.labels().get("container")))
                 .map(Sample::value)

@@ -1,5 +1,6 @@
 package io.kubepods.lab.prometheus;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Version;
 import io.kubepods.agent.demo.DemoNode;
@@ -15,7 +16,6 @@ import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.report.AdviceReport;
-import io.kubepods.sampler.Reports;
 import io.kubepods.sampler.Status;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ final class RecordedDemo {
         Families<Status> status = new Families<>();
         status.add("kubepods_agent_dropped_total", "list")
                 .help("Shows that the agent has alerts.")
-                .with("alert_series", Status::droppedAlerts);
+                .with("alert_series", unused -> 0);
         AtomicLong now = new AtomicLong(BEGIN);
         List<Sample> samples = List.of();
         try (DemoNode demo = DemoNode.create(directory, Instant.ofEpochSecond(BEGIN));
@@ -79,7 +79,7 @@ final class RecordedDemo {
                 AgentMetrics own = new AgentMetrics(
                         node.sampler(), Version.NUMBER, Version.COMMIT, status.toList(), settings.profile())) {
             node.sampler().settings().useWallClock(() -> now.get() * 1_000);
-            MetricSource ofNode = new NodeMetrics(node.sampler(), settings);
+            MetricSource ofNode = new NodeMetrics(Diagnosed.of(node.sampler()), settings);
             MetricSource all = scrape -> {
                 ofNode.collect(scrape);
                 own.collect(scrape);
@@ -92,7 +92,7 @@ final class RecordedDemo {
                 }
                 demo.step(Duration.ofSeconds(1));
             }
-            AdviceReport advice = new Reports(node.sampler()).advice();
+            AdviceReport advice = Diagnosed.reports(node.sampler()).advice();
             node.sampler().close();
             return new Last(samples, advice);
         }

@@ -4,6 +4,7 @@ import static io.kubepods.PlainNode.KUBEPODS;
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.podPath;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.PlainNode.Event;
 import io.kubepods.agent.Sources;
@@ -21,7 +22,6 @@ import io.kubepods.measure.storage.Use;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodPriority;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Writer;
@@ -93,7 +93,7 @@ final class TroubledNodes {
 
         void scrape(Writer to) throws IOException {
             ByteArrayOutputStream page = new ByteArrayOutputStream();
-            Format.TEXT.write(new NodeMetrics(node.sampler(), config.metrics()), page);
+            Format.TEXT.write(new NodeMetrics(node.diagnostics(), config.metrics()), page);
             String target = "{cluster=\"%s\",instance=\"%s\""
                     .formatted(config.metrics().profile().name(), instance);
             for (String line : page.toString(StandardCharsets.UTF_8)
@@ -163,7 +163,7 @@ final class TroubledNodes {
 
     /** Only the pod "full" is measured. */
     private DiskSpace fullDisk(NodeSampler sampler) {
-        Pod pod = new Reports(sampler).pod(PlainNode.uid(PODS.indexOf("full")));
+        Pod pod = Diagnosed.reports(sampler).pod(PlainNode.uid(PODS.indexOf("full")));
         if (pod == null) {
             return DiskSpace.OFF;
         }

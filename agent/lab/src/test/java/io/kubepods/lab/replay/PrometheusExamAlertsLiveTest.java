@@ -2,6 +2,7 @@ package io.kubepods.lab.replay;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
@@ -80,7 +81,8 @@ class PrometheusExamAlertsLiveTest {
         List<List<Sample>> scrapes = new ArrayList<>();
         MetricSettings settings = new MetricSettings(Map.of(), Profile.of("alerts", List.of()), Set.of());
         Replay.watch(wave, directory, (plain, now) -> {
-            List<Sample> samples = ruler.scrapeIfDue(new NodeMetrics(plain.agent.sampler(), settings), now);
+            List<Sample> samples =
+                    ruler.scrapeIfDue(new NodeMetrics(Diagnosed.of(plain.agent.sampler()), settings), now);
             if (!samples.isEmpty()) {
                 scrapes.add(Exposition.of(samples, "kubepods_alert"));
             }

@@ -1,5 +1,6 @@
 package io.kubepods.lab.replay;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.lab.alerts.SimulatedRuler;
@@ -30,7 +31,10 @@ class PrometheusHealthyWaveLiveTest {
     @MethodSource("waves")
     void onlyLeaksAndStarvedPodsAlert(Recording wave, @TempDir Path directory) throws Exception {
         SimulatedRuler ruler = new SimulatedRuler(Rules.FILE);
-        Replay.watch(wave, directory, (plain, now) -> ruler.scrapeIfDue(new NodeMetrics(plain.agent.sampler()), now));
+        Replay.watch(
+                wave,
+                directory,
+                (plain, now) -> ruler.scrapeIfDue(new NodeMetrics(Diagnosed.of(plain.agent.sampler())), now));
 
         ruler.expect("group(count_over_time(namespace_pod_container:kubepods_working_set:ratio[1d:1m]) > 15)", "{}");
         ruler.expect(FIRED.formatted("namespace!~'leak-of-an-hour|files-grow-for-an-hour'") + " unless " + HELD_BACK

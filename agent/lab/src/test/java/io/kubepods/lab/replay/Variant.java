@@ -2,6 +2,7 @@ package io.kubepods.lab.replay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.client.HttpExchange.Reply;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
@@ -20,7 +21,6 @@ import io.kubepods.plugin.fetch.AgentFinder;
 import io.kubepods.plugin.fetch.Agents;
 import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.report.OngoingProblem;
-import io.kubepods.sampler.Reports;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -140,7 +140,8 @@ final class Variant implements AutoCloseable {
     /** Returns the series of the problem metric. */
     List<OngoingProblem> problems() {
         if (problems == null) {
-            problems = agent.sampler().sample(model -> new Reports(agent.sampler()).problems());
+            problems = agent.sampler()
+                    .sample(model -> Diagnosed.reports(agent.sampler()).problems());
         }
         return problems;
     }
@@ -275,7 +276,7 @@ final class Variant implements AutoCloseable {
 
     private Reply answer(QueryStringDecoder uri) {
         try {
-            Route route = new Routes(agent.sampler(), "node-lab", "replay", "/metrics")
+            Route route = new Routes(Diagnosed.of(agent.sampler()), "node-lab", "replay", "/metrics")
                     .byPath()
                     .get(uri.path());
             Response response = Objects.requireNonNull(route).answer(new Request(uri.path(), uri.parameters(), ""));

@@ -30,7 +30,7 @@ import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
+import io.kubepods.verdicts.Diagnostics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -54,11 +54,14 @@ public final class VerdictEvents {
     /** Leaves most of the rate limit to ends. */
     private static final int LEAKS_AT_ONCE = 4;
 
+    private final Diagnostics diagnostics;
     private final NodeSampler sampler;
     private final Supplier<DiskSpace> diskSpace;
     private final Sink events;
     private final Set<String> reportedLeaks = new HashSet<>();
+    /** By the wall clock as it was before its steps. */
     private @Nullable Instant startedAt;
+
     private long searchedAt;
 
     public interface Sink {
@@ -66,21 +69,20 @@ public final class VerdictEvents {
         boolean offer(PodEvent event);
     }
 
-    public VerdictEvents(NodeSampler sampler, Supplier<DiskSpace> diskSpace, Sink events) {
-        this.sampler = sampler;
+    public VerdictEvents(Diagnostics diagnostics, Supplier<DiskSpace> diskSpace, Sink events) {
+        this.diagnostics = diagnostics;
+        sampler = diagnostics.sampler();
         this.diskSpace = diskSpace;
         this.events = events;
     }
 
-    /** Call after each tick of the sampler, with its new ends. */
-    public void tick(List<Termination> ends, long now) {
+    /** Looks for leaks. Call after each tick of the sampler, and before its terminations are reported. */
+    public void tick(long now) {
         if (startedAt == null) {
-            startedAt = sampler.terminations(Terminations::now);
+            startedAt = sampler.terminations(all -> all.now().minusMillis(all.clockStepsMillis()));
             searchedAt = now;
         }
-        for (int i = 0; i < ends.size(); i++) {
-            report(ends.get(i));
-        }
+
         if (now - searchedAt >= LEAK_SEARCH_NANOS) {
             searchedAt = now;
             sampler.recentSample(LEAK_SEARCH_NANOS, model -> {
@@ -94,7 +96,7 @@ public final class VerdictEvents {
         OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
         boolean isNewKill = oom != null && end.containers().stream().allMatch(each -> each.earlierOomKills() == null);
         // Any other end from before the start is known only from the status, and the last agent may have reported it.
-        if (!isNewKill && (startedAt == null || end.time().isBefore(startedAt))) {
+        if (!isNewKill && isBeforeStart(end)) {
             return;
         }
         Problem plain = EndProblems.problem(end);
@@ -112,8 +114,15 @@ public final class VerdictEvents {
                 end.podUid(),
                 container + "/" + (oom != null ? oom.cause().label() : reason),
                 reason,
-                EventText.ofEnd(subject, new Reports(sampler).withValues(problem, end), end),
+                EventText.ofEnd(subject, diagnostics.reports().withValues(problem, end), end),
                 null));
+    }
+
+    private boolean isBeforeStart(Termination end) {
+        return startedAt == null
+                || end.onCurrentClock()
+                        .time()
+                        .isBefore(startedAt.plusMillis(sampler.terminations(Terminations::clockStepsMillis)));
     }
 
     /** Returns null if the pod's status and the kubelet's Events say as much. */
@@ -171,19 +180,18 @@ public final class VerdictEvents {
 
     /** Returns false to try again. */
     private boolean reportLeak(ContainerState container, Instant now) {
-        return new Reports(sampler)
-                .diagnosis().lasting(container.pod()).stream()
-                        .filter(each -> each.id().equals(MemoryGrows.ID)
-                                && container.name().equals(each.container()))
-                        .allMatch(problem -> events.offer(new PodEvent(
-                                now,
-                                container.pod().namespace(),
-                                container.pod().name(),
-                                container.pod().uid(),
-                                container.name() + "/leak",
-                                "MemoryGrows",
-                                EventText.of(subject(container.name()), problem),
-                                identity(container, now))));
+        return diagnostics.diagnosis().lasting(container.pod()).stream()
+                .filter(each ->
+                        each.id().equals(MemoryGrows.ID) && container.name().equals(each.container()))
+                .allMatch(problem -> events.offer(new PodEvent(
+                        now,
+                        container.pod().namespace(),
+                        container.pod().name(),
+                        container.pod().uid(),
+                        container.name() + "/leak",
+                        "MemoryGrows",
+                        EventText.of(subject(container.name()), problem),
+                        identity(container, now))));
     }
 
     /** The next agent computes the same value. */

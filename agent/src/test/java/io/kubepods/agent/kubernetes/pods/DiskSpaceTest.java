@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.kube.KubernetesJson;
@@ -17,7 +18,6 @@ import io.kubepods.diagnosis.ProblemLine;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.Reports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,11 +100,10 @@ class DiskSpaceTest {
         }
         assertVerdict(expected, pod);
         assertEquals(List.of(), notChecked(pod));
-        List<Problem> ofTop = new Reports(sampler)
-                .node().containers().stream()
-                        .filter(row -> row.podPath().equals("shop/" + pod))
-                        .flatMap(row -> row.problems().stream())
-                        .toList();
+        List<Problem> ofTop = Diagnosed.reports(sampler).node().containers().stream()
+                .filter(row -> row.podPath().equals("shop/" + pod))
+                .flatMap(row -> row.problems().stream())
+                .toList();
         assertEquals(explain(pod).problems(), ofTop);
     }
 
@@ -396,7 +395,7 @@ class DiskSpaceTest {
     }
 
     private PodReport explain(String pod) {
-        return PodSearch.explain(sampler, "shop/" + pod);
+        return PodSearch.explain(Diagnosed.of(sampler), "shop/" + pod);
     }
 
     private List<String> notChecked(String pod) {
@@ -416,7 +415,7 @@ class DiskSpaceTest {
     }
 
     private String metrics() throws IOException {
-        return Exposition.text(new NodeMetrics(sampler));
+        return Exposition.text(new NodeMetrics(Diagnosed.of(sampler)));
     }
 
     private static JsonNode file(String name) {

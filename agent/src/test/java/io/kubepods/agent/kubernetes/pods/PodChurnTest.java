@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kubepods.Diagnosed;
 import io.kubepods.LiveHeap;
 import io.kubepods.Seed;
 import io.kubepods.SimulatedNode;
@@ -115,7 +116,7 @@ class PodChurnTest {
                 node.clock::nanos);
         watcher.pause = new RecordedPauses(10_000);
         sampler = node.sampler(watcher);
-        metrics = new NodeMetrics(sampler);
+        metrics = new NodeMetrics(Diagnosed.of(sampler));
     }
 
     @AfterEach

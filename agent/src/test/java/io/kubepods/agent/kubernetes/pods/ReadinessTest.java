@@ -2,10 +2,10 @@ package io.kubepods.agent.kubernetes.pods;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
 import io.kubepods.diagnosis.Problem;
-import io.kubepods.sampler.Reports;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,12 +45,10 @@ class ReadinessTest extends PodsFileScenario {
                 .replace("SOON", "'2101-01-01T00:00:00Z'");
         list(YAMLMapper.shared().readTree(pod).toString());
         sampler.tick();
-        String rows = new Reports(sampler)
-                .node().containers().stream()
-                        .flatMap(row -> Stream.concat(
-                                Stream.of(row.container()),
-                                row.problems().stream().map(Problem::id)))
-                        .collect(Collectors.joining(" "));
+        String rows = Diagnosed.reports(sampler).node().containers().stream()
+                .flatMap(row -> Stream.concat(
+                        Stream.of(row.container()), row.problems().stream().map(Problem::id)))
+                .collect(Collectors.joining(" "));
         assertEquals(expected, rows);
     }
 }

@@ -6,10 +6,10 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.BlameWords;
 import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
@@ -28,16 +28,16 @@ import java.util.Set;
 public final class CpuContention implements Check {
     public static final String ID = "cpu_contention";
 
-    /** An idle container has no share of waiting. */
+    /** A container that uses less CPU is idle, and counts as fine without a share of waiting. */
     private static final double IDLE_CORES = 0.001;
 
     /** Severity 15 means a wait for a quarter of the time. A delay alone is not enough, because most pods of a busy node have one. */
     public static final Trigger TRIGGER =
-            Trigger.after(Alert.CPU_CONTENTION, 14).fromSeverity(15);
+            Trigger.afterMinutes(Alert.CPU_CONTENTION, 14).fromSeverity(15);
 
     /** For any wait, if the node's {@link Blame} asks the waiting pods to act. The request to set is known after ten minutes. */
     public static final Trigger WHEN_ASKED =
-            Trigger.after(Alert.CPU_CONTENTION, 10).fromSeverity(TRIGGER.leastSeverity());
+            Trigger.afterMinutes(Alert.CPU_CONTENTION, 10).fromSeverity(TRIGGER.leastSeverity());
 
     @Override
     public Kind kind() {
@@ -50,7 +50,9 @@ public final class CpuContention implements Check {
                         "Raise `requests.cpu`, which decides its share of a busy node. If another workload has `cpu_hog`, its limit helps too.",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE)
-                .alerts(TRIGGER, Trigger.after(Alert.NODE_CPU_CONTENTION, 8).fromSeverity(TRIGGER.leastSeverity()));
+                .alerts(
+                        TRIGGER,
+                        Trigger.afterMinutes(Alert.NODE_CPU_CONTENTION, 8).fromSeverity(TRIGGER.leastSeverity()));
     }
 
     @Override
@@ -91,7 +93,10 @@ public final class CpuContention implements Check {
                 : "by up to about " + HumanUnits.delay(recurring.seconds());
         return Problem.titled("other work on the node delays it " + how)
                 .severity(Math.max(recurring.severity(recurring.seconds()), waitsMuch ? 60 * share : 0))
-                .course(waitsMuch ? Course.UNKNOWN : new Course(recurring.lasted(), null, false, recurring.quietFor()))
+                .history(
+                        waitsMuch
+                                ? ProblemHistory.UNKNOWN
+                                : new ProblemHistory(recurring.lasted(), null, false, recurring.quietFor()))
                 .evidence(recurring.evidence())
                 .evidence(waitsMuch ? "It waited " + percent(share) + " of the last minute for CPUs." : "")
                 .evidence(BlameWords.users(facts.node().cpuBlame(), facts.pod()))

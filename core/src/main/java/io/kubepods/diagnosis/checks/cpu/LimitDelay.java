@@ -4,10 +4,10 @@ import static io.kubepods.diagnosis.HumanUnits.cores;
 import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Alert;
-import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.throttling.ContentionDelay;
@@ -19,15 +19,15 @@ import java.util.Objects;
 /** The title and the severity of all kinds of throttling. Both come from the delay that one CPU limit causes. */
 final class LimitDelay {
     /** The first and the latest delay must be this far apart. A batch of a few minutes is no reason for a message. */
-    static final Trigger TRIGGER = Trigger.after(Alert.THROTTLED, 9);
+    static final Trigger TRIGGER = Trigger.afterMinutes(Alert.THROTTLED, 9);
 
-    /** Leaves room for a cause that comes first. */
+    /** The highest severity below a warning. One more is left, so that the delay's cause can come first. */
     private static final int WORST_INFO = Problem.WARNING - 2;
 
-    /** A second is the default timeout of a probe, and from 15 on a problem can explain its failure. */
+    /** The severity of a delay of one second, which is a probe's default timeout. From this severity on, a problem can explain a failed probe. */
     private static final int SEVERITY_OF_SECOND = 15;
 
-    /** No client waits for a Job's single steps, so only its whole run time counts. */
+    /** A Job has a problem only if the limit makes its whole run longer by this factor. No client waits for its single steps. */
     private static final double SLOW_JOB = 1.25;
 
     private final Facts facts;
@@ -80,7 +80,7 @@ final class LimitDelay {
         return 1 / (1 - delay.pausedShare());
     }
 
-    /** Between rare bursts, the last minute does not show why there is a warning. 0 if the delay is unknown. */
+    /** The delay to report; 0 if it is unknown. Between rare bursts it is an earlier one, because the last minute has none. */
     private double seconds() {
         if (delay.isAtLimit()) {
             return DelayEstimator.AT_LIMIT_SECONDS;
@@ -123,8 +123,8 @@ final class LimitDelay {
     }
 
     /** Has 0 seconds if the container does not catch up. */
-    private Course course() {
-        return new Course(
+    private ProblemHistory history() {
+        return new ProblemHistory(
                 recurring.lasted(),
                 seconds() < DelayEstimator.AT_LIMIT_SECONDS ? Math.round(100 * seconds()) / 100.0 : 0,
                 true,
@@ -140,7 +140,7 @@ final class LimitDelay {
     Problem.Builder problem(String how) {
         Problem.Builder problem = Problem.titled(title(how))
                 .severity(severity())
-                .course(isWarning() ? course() : Course.UNKNOWN)
+                .history(isWarning() ? history() : ProblemHistory.UNKNOWN)
                 .lacks(Problem.CPU)
                 .chart(Problem.THROTTLED);
         if (isJob() || !hasDelayInTitle()) {

@@ -79,7 +79,7 @@ public final class PodThrottled implements Check {
                 .orElse(null);
     }
 
-    /** The limit of a pod with one container is that container's. It looks shared while two instances overlap. */
+    /** True if the pod's limit is just that of its only container. It looks shared while an old and a new instance overlap. */
     private static boolean isOwnLimit(Measurements.Cpu cpu, Measurements.Throttling pods, PodSpec spec) {
         Measurements.Throttling own = cpu.own();
         return own != null

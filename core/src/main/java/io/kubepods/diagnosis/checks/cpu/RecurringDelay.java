@@ -7,6 +7,7 @@ import io.kubepods.measure.throttling.Delay;
 import io.kubepods.measure.throttling.DelayedMinutes;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -35,23 +36,28 @@ final class RecurringDelay {
         history = new DelayedMinutes(minutes, threshold);
     }
 
-    /** No client waits for a Job's single steps, unless the Job says so with a threshold. */
+    /** True for batch work, whose single delays do not count because no client waits. A Job with its own threshold is treated like a server. */
     static boolean isJob(Facts facts) {
         Pod pod = facts.pod();
         return pod != null && pod.isBatch() && !facts.thresholds().isOwnDelay();
     }
 
-    /** After a node's boot, the agent has not seen that a container is new. */
+    /** Takes the container's age from its status, because an agent that starts with the node has not seen the container start. */
     private long minutesAfterStart() {
         return Stream.ofNullable(facts.pod())
                 .flatMap(pod -> pod.containers().values().stream())
                 .filter(each -> each.current() && each.name().equals(facts.container()))
                 .flatMap(each -> Stream.ofNullable(each.startedAt()))
-                .mapToLong(start -> Math.max(
-                        0,
-                        Duration.between(start, facts.time()).minus(Delay.START).toMinutes()))
+                .mapToLong(start -> Math.max(0, age(start).minus(Delay.START).toMinutes()))
                 .min()
                 .orElse(Delay.RARE_MINUTES);
+    }
+
+    /** A container is at least as old as its history, even if the clock was set back. */
+    private Duration age(Instant start) {
+        Long watched = facts.measured().memory().historySeconds();
+        return Duration.ofSeconds(
+                Math.max(Duration.between(start, facts.time()).toSeconds(), watched == null ? 0 : watched));
     }
 
     boolean exists() {

@@ -22,12 +22,12 @@ public final class Throttled implements Check {
 
     private static final double OFTEN = 0.05;
 
-    /** From this share on, throttling is no matter of bursts. The alerts have the same value. */
+    /** From this share of periods on, throttling counts as steady. The classic alerts use the same value. */
     private static final double MOSTLY = 0.25;
 
     private static final double BURST = 0.5;
 
-    /** 1 % of the minute. An idle container has so few periods that one of them is a large share. */
+    /** A shorter throttled time in a minute does not count. An idle container has so few periods that one of them is a large share. */
     private static final double MIN_WAIT_SECONDS = 0.6;
 
     @Override

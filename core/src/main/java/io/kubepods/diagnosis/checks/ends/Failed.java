@@ -20,7 +20,7 @@ public final class Failed implements Check {
     /** By default, V8's heap gets half of the memory limit, and at least this much on a large machine. */
     private static final long LARGE_HEAP = 2L << 30;
 
-    /** A heap can fill between the samples of a shorter course. */
+    /** A heap can fill between the samples of a shorter history. */
     private static final int LEAST_SECONDS = 10;
 
     @Override

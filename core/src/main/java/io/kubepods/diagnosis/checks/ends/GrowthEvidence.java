@@ -25,7 +25,7 @@ final class GrowthEvidence {
         Trend trend = trend(end, container);
         if (trend != null) {
             return (isOneOfSeveral ? "The memory of " + container.container() : "Its memory") + " "
-                    + GrowthWords.course(trend) + ", by " + GrowthWords.rate(trend) + ".";
+                    + GrowthWords.history(trend) + ", by " + GrowthWords.rate(trend) + ".";
         }
         Growth growth = container.memory();
         if (growth == null) {

@@ -57,7 +57,7 @@ public final class CpuHog implements Check {
                 Stream.concat(edits.stream(), Stream.of(Edit.ACCEPT_THROTTLING)).toList()));
     }
 
-    /** Many programs need much more CPU for their start than afterwards. A container that the status does not show yet has just started. */
+    /** True after the container's first minute, because many programs need much more CPU for their start. A container that the status does not show yet has just started. */
     private static boolean isPastItsStart(Facts facts, String container) {
         Instant since = facts.time().minus(START);
         return requireNonNull(facts.pod()).containers().values().stream()

@@ -25,7 +25,7 @@ public final class MemoryHog implements Check {
 
     private static final long MIN_EXCESS_BYTES = 32 << 20;
 
-    /** Of the memory that all pods may use. */
+    /** The excess must be at least this share of the memory that all pods may use. */
     private static final double MIN_SHARE = 0.05;
 
     private static final String FIX =
@@ -94,7 +94,8 @@ public final class MemoryHog implements Check {
                         mainSuspect(end).workingSetBytes() / mainSuspect(end).replicas())
                 .max()
                 .orElse(0);
-        // If its working set is still as high, most of that is page cache.
+        // A pod whose working set is still high has freed nothing. It is fine, because most of that memory is page
+        // cache.
         if (workingSet > peak / 2 || !isFarAbove(peak, request, facts.node())) {
             return Result.FINE;
         }

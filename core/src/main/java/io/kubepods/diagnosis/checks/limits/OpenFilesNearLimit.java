@@ -22,7 +22,7 @@ public final class OpenFilesNearLimit implements Check {
                                 + " connections. This needs the level `standard`, and before Linux 6.2 often `full`.",
                         "Look for files and connections that are never closed, or raise the limit with `ulimit -n`.",
                         Set.of(ListenOverflows.class))
-                .alerts(Trigger.after(Alert.PROBLEM, 4));
+                .alerts(Trigger.afterMinutes(Alert.PROBLEM, 4));
     }
 
     @Override

@@ -5,10 +5,10 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Course;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.GrowthWords;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.growth.Forecast;
@@ -35,7 +35,7 @@ public final class MemoryGrows implements Check {
                                 + " option of the program should stop it first.",
                         "Look for a leak, or for a cache without a bound. A higher limit only delays the kill.",
                         Set.of(MemoryNearLimit.class, PodMemoryNearLimit.class))
-                .alerts(Trigger.after(Alert.MEMORY_GROWS, 1));
+                .alerts(Trigger.afterMinutes(Alert.MEMORY_GROWS, 1));
     }
 
     /** True if it deserves an Event and an alert. After a kill by the same leak, the owner already knows. */
@@ -59,7 +59,7 @@ public final class MemoryGrows implements Check {
         String title = "its memory " + (forecast.isAgain() ? "is growing again, by " : "grows by ")
                 + GrowthWords.rate(trend) + ", and " + outlook(forecast);
         Problem.Builder problem = Problem.titled(title)
-                .evidence("Its memory " + GrowthWords.course(trend) + ", not counting page cache.")
+                .evidence("Its memory " + GrowthWords.history(trend) + ", not counting page cache.")
                 .evidence(shared(facts.measured().memory().shmemBytes(), trend))
                 .evidence(others(forecast));
         return Result.of(
@@ -75,15 +75,15 @@ public final class MemoryGrows implements Check {
                         problem.severity(forecast.secondsLeft() < SOON_SECONDS ? Problem.WORST_WARNING : 40)
                                 .suspicion("It has a leak, or a cache that is too large for this limit.")
                                 .fix(fix(forecast))
-                                .course(course(forecast))
+                                .history(history(forecast))
                                 .lacks(Problem.MEMORY)
                                 .chart(Problem.MEMORY);
                 });
     }
 
     /** A leak that has already caused a kill opens no new alert. */
-    private static Course course(Forecast forecast) {
-        return new Course(null, (double) forecast.secondsLeft(), !forecast.isAgain());
+    private static ProblemHistory history(Forecast forecast) {
+        return new ProblemHistory(null, (double) forecast.secondsLeft(), !forecast.isAgain());
     }
 
     private static String outlook(Forecast forecast) {

@@ -30,8 +30,9 @@ public final class MemoryNearLimit implements Check {
 
     private static final double LOOKS_FULL = 0.8;
 
-    /** From 58 on, the working set is above the threshold. */
-    static final Trigger TRIGGER = Trigger.after(Alert.MEMORY_NEAR_LIMIT, 14).fromSeverity(58);
+    /** Severity 58 means that the working set has reached the threshold. */
+    static final Trigger TRIGGER =
+            Trigger.afterMinutes(Alert.MEMORY_NEAR_LIMIT, 14).fromSeverity(58);
 
     @Override
     public Kind kind() {
@@ -103,7 +104,7 @@ public final class MemoryNearLimit implements Check {
                 .anyMatch(ContainerExit::isOomKilled);
     }
 
-    /** top and kubectl top show the working set, which looks alarming. */
+    /** A note for a working set that is mostly cache, because it looks alarming in kubectl top. */
     private static Result ofCache(long workingSet, long held, long limit) {
         if (workingSet < LOOKS_FULL * limit || held >= LOOKS_FULL * limit || workingSet - held < limit / 10) {
             return Result.FINE;

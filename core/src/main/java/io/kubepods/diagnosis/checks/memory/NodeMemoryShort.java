@@ -35,7 +35,7 @@ public final class NodeMemoryShort implements Check {
                         "Free memory on the node. Give pods requests that cover what they use, and reserve enough for the system.",
                         Set.of(IoWait.class, DiskHog.class, CpuContention.class, ListenOverflows.class))
                 .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE)
-                .alerts(Trigger.after(Alert.NODE_MEMORY_STALL, 4));
+                .alerts(Trigger.afterMinutes(Alert.NODE_MEMORY_STALL, 4));
     }
 
     @Override
@@ -63,7 +63,7 @@ public final class NodeMemoryShort implements Check {
         };
     }
 
-    /** On a node whose cache is full, a container that streams through files frees its own cache. That is no shortage. */
+    /** True if the container rereads files or waits for memory. A wait does not count if it streams through files, because it then frees its own cache. */
     private static boolean suffers(MemoryShortage shortage) {
         return shortage.rereads() || (shortage.waiting() >= MUCH_WAITING && !shortage.mayStream());
     }

@@ -31,7 +31,7 @@ public final class Reclaiming implements Check {
     private static final double MUCH_REREAD_PER_CPU_SECOND = 256 << 20;
 
     private static final double OFTEN_THROTTLED = 0.05;
-    /** Above any throttling. */
+    /** A severity above that of any throttling, so that this problem comes first. */
     private static final double BEFORE_THROTTLING = Problem.WORST_WARNING + 1;
 
     @Override
@@ -43,7 +43,7 @@ public final class Reclaiming implements Check {
                         "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` has a value.",
                         Set.of(IoWait.class, DiskHog.class, CpuContention.class, CpuHog.class, ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM)
-                .alerts(Trigger.after(Alert.RECLAIMING, 4));
+                .alerts(Trigger.afterMinutes(Alert.RECLAIMING, 4));
     }
 
     @Override

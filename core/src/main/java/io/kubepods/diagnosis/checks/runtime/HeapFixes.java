@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes the option that sizes a heap. */
 public final class HeapFixes {
-    /** A smaller step is not worth a rollout. */
+    /** A heap grows by at least this factor, because a smaller step is not worth a rollout. */
     private static final double LEAST_FACTOR = 1.2;
 
     private static final long LEAST_STEP = 100L << 20;

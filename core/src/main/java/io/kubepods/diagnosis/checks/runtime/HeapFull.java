@@ -44,7 +44,7 @@ public final class HeapFull implements Check {
                         "Give the heap more room, or look for a leak. More CPU does not help.",
                         Set.of(Throttled.class, ThrottledInBursts.class, PodThrottled.class, ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM)
-                .alerts(Trigger.after(Alert.PROBLEM, 4));
+                .alerts(Trigger.afterMinutes(Alert.PROBLEM, 4));
     }
 
     @Override

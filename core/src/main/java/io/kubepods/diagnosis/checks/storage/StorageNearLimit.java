@@ -32,7 +32,7 @@ public final class StorageNearLimit implements Check {
                         "The pod uses 90 % of a limit at which the kubelet evicts it, or its use [grows steadily](README.md#memory-that-grows) and will soon reach such a limit. The limits are `limits.ephemeral-storage` of a container, their sum for the pod, and the `sizeLimit` of an emptyDir. This check"
                                 + " needs `--kubelet.stats`.",
                         "Let it write less or delete old files, or raise the limit.")
-                .alerts(Trigger.after(Alert.PROBLEM, 1));
+                .alerts(Trigger.afterMinutes(Alert.PROBLEM, 1));
     }
 
     /**

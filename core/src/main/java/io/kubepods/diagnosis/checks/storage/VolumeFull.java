@@ -40,7 +40,7 @@ public final class VolumeFull implements Check {
                                 + " suspect that a pod's only memory volume is full.",
                         "Delete files, or enlarge the claim or the `sizeLimit`.")
                 .with(Trait.MAY_BE_UNPROVEN)
-                .alerts(Trigger.after(Alert.PROBLEM, 4));
+                .alerts(Trigger.afterMinutes(Alert.PROBLEM, 4));
     }
 
     @Override

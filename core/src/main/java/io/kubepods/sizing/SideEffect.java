@@ -1,4 +1,4 @@
-package io.kubepods.measure.needs;
+package io.kubepods.sizing;
 
 import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.model.kubelet.QosClass;

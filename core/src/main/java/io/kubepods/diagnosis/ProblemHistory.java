@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lasted the time that counts towards its {@link Trigger}; null if the check has no history of its own
  * @param value the seconds of a delay or until a limit is reached, or the number of waiting pods; null for other problems
- * @param isNews false if it keeps its alert open, but opens none
+ * @param mayOpenAlert false if it keeps its alert open, but opens none
  * @param quietFor the time since a problem that comes in bursts last happened
  */
-public record Course(@Nullable Duration lasted, @Nullable Double value, boolean isNews, Duration quietFor) {
-    public static final Course UNKNOWN = new Course(null, null, true);
+public record ProblemHistory(
+        @Nullable Duration lasted, @Nullable Double value, boolean mayOpenAlert, Duration quietFor) {
+    public static final ProblemHistory UNKNOWN = new ProblemHistory(null, null, true);
 
-    public Course(@Nullable Duration lasted, @Nullable Double value, boolean isNews) {
-        this(lasted, value, isNews, Duration.ZERO);
+    public ProblemHistory(@Nullable Duration lasted, @Nullable Double value, boolean mayOpenAlert) {
+        this(lasted, value, mayOpenAlert, Duration.ZERO);
     }
 }

@@ -1,5 +1,7 @@
-package io.kubepods.measure.needs;
+package io.kubepods.sizing;
 
+import io.kubepods.measure.needs.Basis;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.Quantities;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.kubepods.measure.needs;
+package io.kubepods.sizing;
 
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Workload;

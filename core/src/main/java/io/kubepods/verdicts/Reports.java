@@ -1,10 +1,10 @@
-package io.kubepods.sampler;
+package io.kubepods.verdicts;
 
+import io.kubepods.alert.NodeHarms;
 import io.kubepods.alert.OpenAlert;
 import io.kubepods.diagnosis.Blames;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.RaiseValues;
-import io.kubepods.ends.oom.OomTotals;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.PodState;
@@ -22,33 +22,37 @@ import io.kubepods.report.reporter.AlertReporter;
 import io.kubepods.report.reporter.IncidentReporter;
 import io.kubepods.report.reporter.NodeDiagnosis;
 import io.kubepods.report.reporter.NodeReporter;
-import java.time.Instant;
+import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.SamplerView;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes reports and fixes from a sampler's model. */
 public final class Reports {
     private final NodeSampler sampler;
-    private final Parts parts;
+    private final Diagnostics diagnostics;
+    private final SamplerView node;
 
-    public Reports(NodeSampler sampler) {
-        this.sampler = sampler;
-        parts = sampler.parts;
+    Reports(Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
+        sampler = diagnostics.sampler();
+        node = diagnostics.node;
     }
 
     public NodeReport node() {
         return sampler.sample(Extra.OF_DIAGNOSIS, model -> {
             List<AlertReport> alerts = currentAlerts().open();
-            return NodeReporter.report(diagnosis(), oomTotals(), alerts);
+            return NodeReporter.report(diagnostics.diagnosis(), sampler.oomTotals(), alerts);
         });
     }
 
     public AdviceReport advice() {
         synchronized (sampler) {
             NodeReport diagnosed = node();
-            return AdviceReporter.report(parts.model, parts.model.recommendations(), diagnosed);
+            return AdviceReporter.report(node.model(), diagnostics.advisor.recommendations(), diagnosed);
         }
     }
 
@@ -60,37 +64,38 @@ public final class Reports {
         return sampler.terminations(all -> IncidentReporter.terminations(all.log(), this::withValues));
     }
 
-    /** Returns the OOM counts to export. Call within {@link NodeSampler#sample}. */
-    public OomTotals oomTotals() {
-        return sampler.oomLedger(ledger -> ledger.totals(parts.model.shownSlices()));
-    }
-
-    /** Call within {@link NodeSampler#sample}. */
-    public NodeDiagnosis diagnosis() {
-        return new NodeDiagnosis(parts.model, parts.advisor, parts.alertUpdates.blames(), ends(), this::pod, now());
-    }
-
     /** Returns the problems to export. Call within {@link NodeSampler#sample}. */
     public List<OngoingProblem> problems() {
-        List<OngoingProblem> problems = parts.problems.update(diagnosis(), parts.clock.getAsLong());
+        List<OngoingProblem> problems = diagnostics.problems.update(
+                diagnostics.diagnosis(), node.nanos().getAsLong());
         // The blame follows from the waiting pods' problems, and the culprit's problem from the blame.
-        Blames before = parts.alertUpdates.blames();
-        parts.alertUpdates.updateBlames(problems);
-        return parts.problems.invalidate(pod -> before.differFor(pod, parts.alertUpdates.blames()))
-                ? parts.problems.update(diagnosis(), parts.clock.getAsLong())
+        Blames before = diagnostics.alertUpdates.blames();
+        diagnostics.alertUpdates.updateBlames(problems);
+        return diagnostics.problems.invalidate(pod -> before.differFor(pod, diagnostics.alertUpdates.blames()))
+                ? diagnostics.problems.update(
+                        diagnostics.diagnosis(), node.nanos().getAsLong())
                 : problems;
     }
 
-    /** Returns the alerts to export. Call after {@link #problems}, within the same sample. */
+    /** Returns the alerts to export, even if their update fails. Call after {@link #problems}, within the same sample. */
     public List<OpenAlert> alerts() {
-        parts.alertUpdates.update(now());
-        return parts.alerts.scrape(now());
+        diagnostics.failures().guard(this::updateAlerts);
+        List<OpenAlert> open = diagnostics.alerts.scrape(sampler.now());
+        return diagnostics.failures().isRecent()
+                ? Stream.concat(open.stream(), Stream.of(NodeHarms.DIAGNOSIS_FAILED))
+                        .toList()
+                : open;
+    }
+
+    private void updateAlerts() {
+        diagnostics.alertUpdates.update(diagnostics.terminations(), diagnostics.impairments.get(), sampler.now());
     }
 
     /** Call after each tick. Updates the alerts if no scrape has done so since a termination. */
     public void catchUpOnAlerts() {
         synchronized (sampler) {
-            if (parts.alertUpdates.isOverdue(parts.clock.getAsLong())) {
+            if (diagnostics.alertUpdates.isOverdue(node.nanos().getAsLong())) {
+                diagnostics.alertUpdates.markCurrent(); // a failure is not repeated in each tick
                 sampler.sample(Set.of(), model -> currentAlerts());
             }
         }
@@ -103,25 +108,25 @@ public final class Reports {
      */
     public PodReport withAlerts(Function<NodeDiagnosis, PodReport.Builder> reporter, @Nullable String only) {
         AlertReporter alerts = currentAlerts();
-        PodReport.Builder report = reporter.apply(diagnosis());
+        PodReport.Builder report = reporter.apply(diagnostics.diagnosis());
         PodReport plain = report.build();
         return report.alerts(alerts.of(plain, pod(plain.uid()), only)).build();
     }
 
     private AlertReporter currentAlerts() {
         problems();
-        parts.alertUpdates.update(now());
-        return new AlertReporter(parts.alerts.statuses(), parts.alertUpdates.blames(), now());
+        updateAlerts();
+        return new AlertReporter(diagnostics.alerts.statuses(), diagnostics.alertUpdates.blames(), sampler.now());
     }
 
     /** Returns the addresses on which a pod listens. Call within {@link NodeSampler#sample}. */
     public List<String> listeners(PodState pod) {
-        return parts.readers.scrapes().readListeners(pod, parts.clock.getAsLong());
+        return node.scrapes().readListeners(pod, node.nanos().getAsLong());
     }
 
     /** Returns the pod as the API describes it, even if it has no cgroup; null if the API does not have it. */
     public @Nullable Pod pod(String uid) {
-        return parts.pods.find(uid);
+        return node.pods().find(uid);
     }
 
     /** Returns the problem of a termination with the recommended values in its fix. */
@@ -131,16 +136,8 @@ public final class Reports {
         }
         Pod pod = pod(end.podUid());
         return sampler.recentSample(UsageObserver.MINUTE_NANOS, model -> {
-            parts.advisor.update(parts.clock.getAsLong());
-            return RaiseValues.addTo(problem, parts.advisor, end.namespace(), end.pod(), pod);
+            diagnostics.advisor.update(node.nanos().getAsLong());
+            return RaiseValues.addTo(problem, diagnostics.advisor, end.namespace(), end.pod(), pod);
         });
-    }
-
-    private List<Termination> ends() {
-        return parts.terminations.log().all();
-    }
-
-    private Instant now() {
-        return Instant.ofEpochMilli(parts.wallMillis.getAsLong());
     }
 }

@@ -1,0 +1,132 @@
+package io.kubepods.agent.metrics;
+
+import io.kubepods.agent.metrics.exposition.MetricSource;
+import io.kubepods.agent.metrics.exposition.Scrape;
+import io.kubepods.agent.metrics.exposition.Table;
+import io.kubepods.ends.oom.OomSeries;
+import io.kubepods.ends.oom.OomTotals;
+import io.kubepods.ends.termination.TerminationCount;
+import io.kubepods.ends.termination.TerminationLog;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.NodeState;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.measure.node.SliceState;
+import io.kubepods.measure.readers.Extra;
+import io.kubepods.sampler.NodeSampler;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kernel's numbers for the node and its containers, pods and slices. All values belong to one moment: the sampler reads every
+ * file and does not change the model while it is collected.
+ *
+ * <pre>
+ * kubepods_container_memory_usage_bytes{container="api",namespace="shop",pod="order-api-0"} 1.70917888E8
+ * kubepods_pod_memory_usage_bytes{namespace="shop",pod="order-api-0"} 1.71307008E8
+ * kubepods_slice_memory_usage_bytes{slice="burstable"} 1.844633600E9
+ * </pre>
+ */
+public final class KernelMetrics implements MetricSource {
+    private final NodeSampler sampler;
+
+    private final Table<ContainerState> containers;
+
+    private final Table<PodState> pods;
+
+    private final Table<SliceState> slices;
+    private final Table<OomSeries> containerOoms;
+    private final Table<OomSeries> podOoms;
+    private final Table<OomTotals.Slice> sliceOoms;
+    private final Table<TerminationCount> terminations;
+    private final Table<TerminationCount> evictions;
+
+    private final Table<NodeState> node;
+    private final MetricSettings settings;
+    private final boolean namesProcesses;
+
+    private record Revision(Object subject, int number) {}
+
+    /** @param namesProcesses false to leave out exemplars, which name killed processes */
+    public KernelMetrics(NodeSampler sampler, MetricSettings settings, boolean namesProcesses) {
+        this.namesProcesses = namesProcesses;
+        this.sampler = sampler;
+
+        this.settings = settings;
+        containers = settings.table(
+                ContainerFamilies.all(settings.has("kubepods_container_cpu_throttle_tick_ratio")),
+                ContainerFamilies::labels,
+                container -> new Revision(container, container.pod().revision()));
+        slices = settings.table(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));
+        containerOoms = settings.table(
+                OomFamilies.CONTAINERS,
+                ooms -> Labels.of("container", ooms.container(), "namespace", ooms.namespace(), "pod", ooms.pod()),
+                ooms -> ooms);
+        podOoms = settings.table(
+                OomFamilies.PODS, ooms -> Labels.of("namespace", ooms.namespace(), "pod", ooms.pod()), ooms -> ooms);
+        sliceOoms = settings.table(OomFamilies.SLICES, slice -> Labels.of("slice", slice.label()));
+        terminations =
+                settings.table(TerminationFamilies.CONTAINERS, TerminationFamilies::labels, TerminationCount::key);
+        evictions = settings.table(TerminationFamilies.PODS, TerminationFamilies::labels);
+
+        node = settings.table(NodeFamilies.ALL, state -> Labels.EMPTY);
+        pods = settings.table(
+                Stream.of(PodFamilies.ALL, PodFamilies.labels(settings.podLabels()))
+                        .flatMap(List::stream)
+                        .toList(),
+                pod -> Labels.of("namespace", pod.namespace(), "pod", pod.name()),
+                pod -> new Revision(pod, pod.revision()));
+    }
+
+    @Override
+    public void collect(Scrape scrape) {
+        sampler.sample(extras(scrape), model -> {
+            collect(model, scrape);
+            return model;
+        });
+    }
+
+    /** Call within {@link NodeSampler#sample}. */
+    void collect(NodeModel model, Scrape scrape) {
+        OomExemplars found = new OomExemplars(namesProcesses ? sampler.ooms() : List.of());
+        Table.@Nullable Exemplars<OomSeries> exemplars = found.isEmpty() ? null : found::of;
+        OomTotals ooms = sampler.oomTotals();
+        TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
+        containers.collect(model.shownContainers(), scrape);
+        containerOoms.collect(ooms.containers(), exemplars, scrape);
+        pods.collect(model.shownPods(), scrape);
+        podOoms.collect(ooms.pods(), exemplars, scrape);
+        terminations.collect(ends.containers(), scrape);
+        evictions.collect(ends.evictions(), scrape);
+        slices.collect(model.shownSlices(), scrape);
+        sliceOoms.collect(ooms.slices(), scrape);
+        node.collect(model.node(), scrape);
+    }
+
+    /** The optional files that this scrape needs. */
+    Set<Extra> extras(Scrape scrape) {
+        Set<Extra> extras = EnumSet.noneOf(Extra.class);
+        if (containers.has(scrape, name -> name.endsWith("_oom_rank"))) {
+            extras.add(Extra.PROCESSES);
+        }
+        if (containers.has(
+                scrape,
+                name -> name.contains("_pressure_") && settings.profile().hasAllOf(name))) {
+            extras.add(Extra.PRESSURE);
+        }
+        if (containers.has(scrape, name -> name.contains("_swap_events_"))) {
+            extras.add(Extra.SWAP_EVENTS);
+        }
+        if (pods.has(scrape, name -> name.contains("_unattributed_memory_"))) {
+            extras.add(Extra.SANDBOX_MEMORY);
+        }
+        if (pods.has(scrape, name -> name.contains("_tcp_") || name.endsWith("_sockets"))) {
+            extras.add(Extra.CONNECTIONS);
+        }
+        return extras;
+    }
+}

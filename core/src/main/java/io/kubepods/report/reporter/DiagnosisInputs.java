@@ -1,0 +1,22 @@
+package io.kubepods.report.reporter;
+
+import io.kubepods.measure.Thresholds;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.sizing.Advisor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What each {@link NodeDiagnosis} of an agent reads.
+ *
+ * @param pods finds a pod by its uid; null if the API does not have it
+ * @param onFailure gets the exception of each check with a bug
+ */
+public record DiagnosisInputs(
+        NodeModel model,
+        Advisor advisor,
+        Function<String, @Nullable Pod> pods,
+        Function<@Nullable Pod, Thresholds> thresholds,
+        Consumer<RuntimeException> onFailure) {}

@@ -1,0 +1,162 @@
+package io.kubepods.verdicts;
+
+import io.kubepods.alert.OpenAlerts;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.measure.Thresholds;
+import io.kubepods.measure.needs.AdviceSettings;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.report.reporter.DiagnosisInputs;
+import io.kubepods.report.reporter.Forecaster;
+import io.kubepods.report.reporter.NodeDiagnosis;
+import io.kubepods.report.reporter.ProblemTracker;
+import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.SamplerListener;
+import io.kubepods.sampler.SamplerView;
+import io.kubepods.sizing.Advisor;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the advice, the problems and the alerts for one sampler, and keeps them up to date. The sampler works without them, and goes on if they
+ * fail. They are used under the sampler's lock.
+ */
+public final class Diagnostics implements SamplerListener {
+    final SamplerView node;
+    final Advisor advisor;
+    final ProblemTracker problems;
+    final OpenAlerts alerts;
+    final AlertUpdates alertUpdates;
+    Supplier<List<String>> impairments = List::of;
+
+    private final NodeSampler sampler;
+    private final Failures failures;
+    private final DiagnosisInputs inputs;
+    private final InvalidAnnotationLog annotations = new InvalidAnnotationLog();
+
+    /** A field, so that a tick allocates no lambda. */
+    private final Runnable tick = this::tick;
+
+    private Thresholds thresholds = Thresholds.DEFAULT;
+    private long clockStepsMillis;
+
+    private Diagnostics(NodeSampler sampler) {
+        this.sampler = sampler;
+        node = sampler.view();
+        failures = new Failures(node.nanos());
+        advisor = new Advisor(
+                node.model(),
+                node.pods(),
+                node.cgroups(),
+                node.runtimes(),
+                node.terminations().log(),
+                this::thresholdsOf);
+        inputs = new DiagnosisInputs(node.model(), advisor, node.pods()::find, this::thresholdsOf, failures::add);
+        problems = new ProblemTracker(node.pods()::find, node.scrapes()::readForChecks);
+        alerts = new OpenAlerts(node.pods());
+        alertUpdates = new AlertUpdates(node, advisor, problems, alerts);
+    }
+
+    /** Call before the sampler's first tick, like the three settings below. */
+    public static Diagnostics attachTo(NodeSampler sampler) {
+        Diagnostics diagnostics = new Diagnostics(sampler);
+        sampler.settings().useListener(diagnostics);
+        return diagnostics;
+    }
+
+    /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
+    public void adviseWith(AdviceSettings advice, boolean isCacheUseKnown) {
+        advisor.configure(advice, isCacheUseKnown);
+    }
+
+    /** For the pods that set none. */
+    public void useThresholds(Thresholds defaults) {
+        thresholds = defaults;
+    }
+
+    /** @param current what keeps the agent from doing its work now. It is asked in each scrape, under the sampler's lock */
+    public void alertOnImpairments(Supplier<List<String>> current) {
+        impairments = current;
+    }
+
+    private Thresholds thresholdsOf(@Nullable Pod pod) {
+        return thresholds.of(pod);
+    }
+
+    @Override
+    public void afterTick(long now) {
+        failures.guard(tick);
+    }
+
+    private void tick() {
+        long steps = node.terminations().clockStepsMillis();
+        if (steps != clockStepsMillis) {
+            alerts.moveBy(Duration.ofMillis(steps - clockStepsMillis));
+            problems.invalidateAll();
+            clockStepsMillis = steps;
+        }
+        advisor.tick(node.nanos().getAsLong());
+    }
+
+    @Override
+    public void afterSample(long now) {
+        failures.guard(() -> Forecaster.update(node.model(), node.terminations().log()));
+        failures.guard(() -> advisor.update(now));
+    }
+
+    @Override
+    public void afterPodsChanged(List<PodState> pods) {
+        failures.guard(() -> {
+            advisor.changed(pods);
+            annotations.check(pods);
+        });
+    }
+
+    @Override
+    public void beforeRemoval(Cgroup cgroup, long now) {
+        failures.guard(() -> advisor.removed(cgroup, now));
+    }
+
+    /** Call within {@link NodeSampler#sample}. */
+    public NodeDiagnosis diagnosis() {
+        return new NodeDiagnosis(inputs, alertUpdates.blames(), terminations(), sampler.now());
+    }
+
+    /** The newest first. */
+    List<Termination> terminations() {
+        return node.terminations().log().all().stream()
+                .map(Termination::onCurrentClock)
+                .toList();
+    }
+
+    public NodeSampler sampler() {
+        return sampler;
+    }
+
+    public Reports reports() {
+        return new Reports(this);
+    }
+
+    public Advisor advisor() {
+        return advisor;
+    }
+
+    public Failures failures() {
+        return failures;
+    }
+
+    public long droppedProblems() {
+        synchronized (sampler) {
+            return problems.dropped();
+        }
+    }
+
+    public long droppedAlerts() {
+        synchronized (sampler) {
+            return alerts.dropped();
+        }
+    }
+}

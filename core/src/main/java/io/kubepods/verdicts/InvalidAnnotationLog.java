@@ -1,0 +1,36 @@
+package io.kubepods.verdicts;
+
+import io.kubepods.measure.Thresholds;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.Owner;
+import io.kubepods.model.kubelet.Pod;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs each invalid annotation once for its workload. */
+final class InvalidAnnotationLog {
+    private static final Logger log = LoggerFactory.getLogger(InvalidAnnotationLog.class);
+
+    /** Later ones are not logged, so that no tenant can flood the log. They still show as a problem. */
+    private static final int MAX_LINES = 100;
+
+    private final Set<String> logged = new HashSet<>();
+
+    void check(List<PodState> pods) {
+        for (PodState state : pods) {
+            Pod pod = state.pod();
+            if (pod != null) {
+                Thresholds.DEFAULT.of(pod).errors().forEach(error -> logOnce(pod, error));
+            }
+        }
+    }
+
+    private void logOnce(Pod pod, String error) {
+        if (logged.size() < MAX_LINES && logged.add(Owner.of(pod).path() + " " + error)) {
+            log.warn("Pod {}/{}: {} The default applies.", pod.namespace(), pod.name(), error);
+        }
+    }
+}

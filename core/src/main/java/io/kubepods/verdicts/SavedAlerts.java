@@ -1,0 +1,53 @@
+package io.kubepods.verdicts;
+
+import io.kubepods.alert.SavedAlert;
+import io.kubepods.sampler.NodeSampler;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the alerts for the state file, and gives them back to the next agent. */
+public final class SavedAlerts {
+    private final Diagnostics diagnostics;
+    private final NodeSampler sampler;
+    private List<SavedAlert> taken = List.of();
+
+    public SavedAlerts(Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
+        sampler = diagnostics.sampler();
+    }
+
+    /** Call before the first tick, and after the terminations were restored. */
+    public void restore(List<SavedAlert> alerts, @Nullable Instant since) {
+        guarded(() -> diagnostics.alerts.restore(alerts, since, sampler.now()));
+    }
+
+    /** For an agent without a saved state. The one in the previous pod has reported what happened well before this time. */
+    public void replacePodAt(Instant time) {
+        if (!time.isAfter(sampler.now())) {
+            guarded(() -> diagnostics.alerts.takeOverAt(time, sampler.now()));
+        }
+    }
+
+    /** After a failure, returns the alerts of the last call, so that the OOM counts are still saved. */
+    public List<SavedAlert> take() {
+        guarded(() -> taken = diagnostics.alerts.save());
+        return taken;
+    }
+
+    public @Nullable Instant since() {
+        synchronized (sampler) {
+            return diagnostics.alerts.since();
+        }
+    }
+
+    public boolean isUnsaved() {
+        synchronized (sampler) {
+            return diagnostics.alerts.isUnsaved();
+        }
+    }
+
+    private void guarded(Runnable stage) {
+        sampler.exclusively(() -> diagnostics.failures().guard(stage));
+    }
+}
