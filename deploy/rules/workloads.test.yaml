@@ -77,7 +77,7 @@ tests:
     - exp_labels: {alert: "throttled", setting: "spec.resources.limits.cpu", limit: "500m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
-        description: "Container c waits for the pod's CPU limit of 500m all the time. Raise spec.resources.limits.cpu to 1000m. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "Container c waits for the pod's CPU limit of 500m all the time. Raise spec.resources.limits.cpu to 1000m. The command shows if the containers' own limits must rise too. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
 - interval: 1m
   input_series:

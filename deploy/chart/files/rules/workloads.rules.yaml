@@ -43,7 +43,8 @@ groups:
         {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
         {{- else }}The kernel killed a process at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
         {{- if match "1$" (printf "%.1f" $value) }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
-        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.{{ end }}
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.
+        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -80,7 +81,8 @@ groups:
       description: >-
         It was killed at least three times at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
         {{- if match "1$" (printf "%.1f" $value) }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
-        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.{{ end }}
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.
+        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -148,7 +150,8 @@ groups:
       description: >-
         It was terminated at least twice, probably because {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
         {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
-        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.{{ end }}
+        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.
+        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -186,7 +189,8 @@ groups:
         {{- $digits := printf "%.4f" $value }}{{ if match "0000$" $digits }} all the time
         {{- else if lt $value 1e9 }}, up to about {{ reReplaceAll `.*\.0?(\d+)(\d\d)` "$1.$2" $digits }} s at a time{{ end }}.
         {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
-        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.{{ end }}
+        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.
+        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         If no client waits, you can accept the delay instead.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
@@ -206,7 +210,8 @@ groups:
       description: >-
         {{ if eq $labels.problem "cpu_stolen" }}The hypervisor takes them away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}
         {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
-        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m, and a lower limit with it.{{ end }}
+        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m, and a lower limit with it.
+        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -236,7 +241,8 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is slowed down by a memory limit.'
       description: >-
         It rereads its files or waits for memory at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}.
-        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.
+        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -271,7 +277,8 @@ groups:
       summary: 'The memory of container {{ $labels.container }} of {{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} grows steadily.'
       description: >-
         At this rate, it reaches a limit in {{ printf "%.6f" $value | reReplaceAll `.*\.` "" | humanizeDuration }}. Look for a leak. A higher limit only delays the kill.
-        {{- if ge $value 1.0 }} To gain time, raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
+        {{- if ge $value 1.0 }} To gain time, raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.
+        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -301,7 +308,8 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is close to a memory limit.'
       description: >-
         Its working set stays near {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
-        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.
+        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -319,7 +327,8 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} has the problem {{ $labels.problem }}.'
       description: >-
         The runbook says what that means.
-        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }}
+        {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.
+        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 

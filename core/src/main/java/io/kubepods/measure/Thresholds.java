@@ -33,6 +33,8 @@ public record Thresholds(Duration delay, double memory, boolean isOwnDelay, List
 
     private static final Pattern PERCENT = Pattern.compile("([5-9]\\d(?:\\.\\d{1,3})?|100) ?%?");
 
+    private static final Pattern SPACE_BEFORE_UNIT = Pattern.compile("(?<=\\d) (?=m?s)");
+
     private static final Pattern SHARE = Pattern.compile("0?\\.[5-9]\\d{0,4}|1(\\.0{1,5})?");
 
     public Thresholds(Duration delay, double memory) {
@@ -67,7 +69,7 @@ public record Thresholds(Duration delay, double memory, boolean isOwnDelay, List
 
     /** @throws IllegalArgumentException with a sentence for the user */
     public static Duration parseDelay(String setting, String text) {
-        return DurationText.parse(setting, text, LONGEST_DELAY);
+        return DurationText.parse(setting, SPACE_BEFORE_UNIT.matcher(text).replaceAll(""), LONGEST_DELAY);
     }
 
     /**

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Parses durations as Kubernetes and Prometheus write them: 500ms, 1.5s, 1m30s. */
 public final class DurationText {
     private static final Duration LEAST = Duration.ofMillis(100);
-    private static final Pattern PART = Pattern.compile("(?i)(\\d{1,7}(?:\\.\\d{1,7})?) ?(ms|s|m|h)");
+    private static final Pattern PART = Pattern.compile("(?i)(\\d{1,7}(?:\\.\\d{1,7})?)(ms|s|m|h)");
     private static final Pattern WHOLE = Pattern.compile("(?:" + PART + "){1,4}");
 
     private DurationText() {}
