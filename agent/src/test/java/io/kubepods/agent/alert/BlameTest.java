@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
+import io.kubepods.PlainNode;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.diagnosis.Problem;
 import java.io.IOException;
@@ -288,5 +289,39 @@ class BlameTest extends CrowdedScenario {
         node.repeat(1, 60, web.main::killForNode);
 
         assertExplains("web-0", "The alerts by workload leave it out, because the node has an alert.");
+    }
+
+    @Test
+    void aJobThatWaitsAllTheTimeMakesNoCulprit() throws IOException {
+        TestPod job = node.runUnlimited("Job", "ci", "build-0", 500);
+        TestPod encoder = noisy("encoder-0");
+        passCrowded(12, () -> {
+            job.main.run(300, 400);
+            encoder.main.run(15_000, 0);
+        });
+
+        assertAlerts();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1500, 0, node_cpu_contention node_full", "4000, 0, " + CULPRIT, "4000, 3, " + CULPRIT})
+    void aCulpritNeedsALargeShareButNeedNotOutweighSmallServices(int used, int services, String alert)
+            throws IOException {
+        TestPod web = server("web-0", 500);
+        TestPod database = server("db-0", 14_000);
+        TestPod encoder = noisy("encoder-0");
+        List<String> paths = IntStream.range(0, services)
+                .mapToObj("system.slice/small%d.service"::formatted)
+                .toList();
+        paths.forEach(node.node::cgroup);
+        passCrowded(13, () -> {
+            web.main.run(300, 400);
+            database.main.run(15_500 - used - 1_200 * services, 0);
+            encoder.main.run(used, 0);
+            paths.forEach(
+                    path -> node.node.write(path, "cpu.stat", PlainNode.cpuStat(1_200_000L * node.second(), 0, 0, 0)));
+        });
+
+        assertAlerts(alert);
     }
 }
