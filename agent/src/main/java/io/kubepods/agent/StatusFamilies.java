@@ -93,7 +93,7 @@ final class StatusFamilies {
     private static void dropped(Families<Status> all, Diagnostics diagnostics, @Nullable PodEvents events) {
         NodeSampler sampler = diagnostics.sampler();
         all.add("kubepods_agent_dropped_total", "list")
-                .help("Entries dropped from a full list. The namespace with the most entries loses its oldest.");
+                .help("Entries dropped from a full list. The namespace with the most entries loses one first.");
         all.with(
                 "ooms",
                 status -> sampler.terminations(ends -> ends.log().gapsOfKills().dropped()));

@@ -2,8 +2,8 @@ package io.kubepods.diagnosis;
 
 import io.kubepods.model.kubelet.Pod;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Turns the problems that a pod's owner has accepted into notes. */
 public final class Acceptance {
-    /** The names by which an annotation can accept the problem of each check. */
+    /** The names by which an annotation can accept the problem of each check, in lower case. */
     private static final Map<Check, Set<String>> NAMES =
             Catalogue.CHECKS.stream().collect(Collectors.toMap(check -> check, Acceptance::namesOf));
 
@@ -49,8 +49,9 @@ public final class Acceptance {
             return false;
         }
         Check check = Catalogue.find(id);
-        return accepted.contains(id)
-                || (check != null && !Collections.disjoint(NAMES.getOrDefault(check, Set.of()), accepted));
+        Set<String> names = check == null ? Set.of() : NAMES.getOrDefault(check, Set.of());
+        return accepted.stream()
+                .anyMatch(each -> each.equalsIgnoreCase(id) || names.contains(each.toLowerCase(Locale.ROOT)));
     }
 
     private static Set<String> namesOf(Check check) {
@@ -63,7 +64,7 @@ public final class Acceptance {
                 .flatMap(Acceptance::alertsOf)
                 .filter(Alert::joinsVictims)
                 .forEach(alert -> names.add(alert.ruleName()));
-        return names;
+        return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
     }
 
     private static Stream<Alert> alertsOf(Check check) {

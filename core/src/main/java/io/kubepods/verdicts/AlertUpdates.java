@@ -44,7 +44,7 @@ final class AlertUpdates {
         memory = new CrowdedNode(Resource.MEMORY, node.model(), advisor, node.terminations()::serviceWorkingSets);
     }
 
-    /** True if no update has followed a termination for a minute. Its alert must get its labels while the pod exists, even if Prometheus is down. */
+    /** Call in each tick. True if a termination has waited a minute for an update. An alert needs the pod for its labels, so it cannot wait for a scrape. */
     boolean isOverdue(long now) {
         if (currentAt == 0 || seenGeneration == node.terminations().log().generation()) {
             currentAt = now;

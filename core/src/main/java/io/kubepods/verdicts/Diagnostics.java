@@ -60,7 +60,7 @@ public final class Diagnostics implements SamplerListener {
         alertUpdates = new AlertUpdates(node, advisor, problems, alerts);
     }
 
-    /** Call before the sampler's first tick, like the three settings below. */
+    /** Call this, and make all settings, before the sampler's first tick. */
     public static Diagnostics attachTo(NodeSampler sampler) {
         Diagnostics diagnostics = new Diagnostics(sampler);
         sampler.settings().useListener(diagnostics);
@@ -72,7 +72,7 @@ public final class Diagnostics implements SamplerListener {
         advisor.configure(advice, isCacheUseKnown);
     }
 
-    /** For the pods that set none. */
+    /** Sets the thresholds for the pods without an annotation. */
     public void useThresholds(Thresholds defaults) {
         thresholds = defaults;
     }

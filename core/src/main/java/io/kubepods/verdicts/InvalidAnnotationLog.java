@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class InvalidAnnotationLog {
     private static final Logger log = LoggerFactory.getLogger(InvalidAnnotationLog.class);
 
-    /** Later ones are not logged, so that no tenant can flood the log. They still show as a problem. */
+    /** The most lines that one agent logs, so that no tenant can flood the log. Further invalid annotations show only as problems. */
     private static final int MAX_LINES = 100;
 
     private final Set<String> logged = new HashSet<>();

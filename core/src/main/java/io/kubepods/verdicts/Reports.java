@@ -68,7 +68,8 @@ public final class Reports {
     public List<OngoingProblem> problems() {
         List<OngoingProblem> problems = diagnostics.problems.update(
                 diagnostics.diagnosis(), node.nanos().getAsLong());
-        // The blame follows from the waiting pods' problems, and the culprit's problem from the blame.
+        // Updates twice if the blame changes: it follows from the waiting pods' problems, and it gives the culprit a
+        // problem.
         Blames before = diagnostics.alertUpdates.blames();
         diagnostics.alertUpdates.updateBlames(problems);
         return diagnostics.problems.invalidate(pod -> before.differFor(pod, diagnostics.alertUpdates.blames()))
@@ -95,7 +96,8 @@ public final class Reports {
     public void catchUpOnAlerts() {
         synchronized (sampler) {
             if (diagnostics.alertUpdates.isOverdue(node.nanos().getAsLong())) {
-                diagnostics.alertUpdates.markCurrent(); // a failure is not repeated in each tick
+                // Marks first, so that a failed update is not repeated in each tick.
+                diagnostics.alertUpdates.markCurrent();
                 sampler.sample(Set.of(), model -> currentAlerts());
             }
         }

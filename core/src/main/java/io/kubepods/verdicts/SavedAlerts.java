@@ -22,7 +22,7 @@ public final class SavedAlerts {
         guarded(() -> diagnostics.alerts.restore(alerts, since, sampler.now()));
     }
 
-    /** For an agent without a saved state. The one in the previous pod has reported what happened well before this time. */
+    /** Lets no termination from well before this time open an alert, because the previous pod's agent has reported it. For an agent without a saved state. */
     public void replacePodAt(Instant time) {
         if (!time.isAfter(sampler.now())) {
             guarded(() -> diagnostics.alerts.takeOverAt(time, sampler.now()));

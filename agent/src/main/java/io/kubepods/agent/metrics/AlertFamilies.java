@@ -41,7 +41,7 @@ final class AlertFamilies {
         addLabels(all, podLabels);
         all.add("kubepods_alert_recommended_cores", alert -> toSet(Resource.CPU, alert))
                 .help(
-                        "CPU request or limit to set now, for the alert with the same labels. +Inf if the limit is too low, but the node cannot spare more.");
+                        "CPU request or limit to set now, for the alert with the same labels. The label recommended keeps the first value. +Inf if the limit is too low, but the node cannot spare more.");
         addLabels(all, podLabels);
         return all.toList();
     }

@@ -31,7 +31,7 @@ public final class StateFile {
     private static final Logger log = LoggerFactory.getLogger(StateFile.class);
     private static final int VERSION = 1;
     private static final String LOST =
-            "OOM counts start from zero, and earlier terminations are lost. Open alerts close until their problems are found again.";
+            "Earlier OOM counts and terminations are lost. Open alerts close, and open again if their problems go on.";
     private static final String ALERTS_SINCE = "alertsSinceMillis";
 
     private final Path file;

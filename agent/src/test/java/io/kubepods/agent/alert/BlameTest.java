@@ -82,7 +82,7 @@ class BlameTest extends CrowdedScenario {
                         .toList());
         assertEquals("7500m", node.spans().get(0).labels().get("recommended"));
         assertExplains("encoder-0", "# as now; so that it leaves CPUs to the waiting pods");
-        assertExplains("encoder-0", "cpu: 7500m # none now; so that it leaves CPUs to the waiting pods");
+        assertExplains("encoder-0", "cpu: 7500m # none now; only if its work can wait, and with the annotation above");
         assertExplains("encoder-0", "Waiting for CPUs: shop/web0, shop/web1, shop/web2, shop/web3 and shop/web4.");
     }
 
@@ -317,7 +317,8 @@ class BlameTest extends CrowdedScenario {
         passCrowded(13, () -> {
             web.main.run(300, 400);
             database.main.run(15_500 - used - 1_200 * services, 0);
-            encoder.main.run(used, 0);
+            encoder.main.run(
+                    node.second() < 60 ? 0 : used, 0); // the services are read later, and a first culprit would stay
             paths.forEach(
                     path -> node.node.write(path, "cpu.stat", PlainNode.cpuStat(1_200_000L * node.second(), 0, 0, 0)));
         });

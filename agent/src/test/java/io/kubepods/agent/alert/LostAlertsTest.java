@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
+import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,5 +80,27 @@ class LostAlertsTest extends AlertScenario {
         node.repeat(60, MINUTE, () -> api.throttle(12));
 
         assertEquals(List.of("throttled 15-84"), spans());
+    }
+
+    @Test
+    void aKillWithoutAgentAndApiAlertsAfterTwoSteps() throws IOException {
+        TestPod api = node.run("shop", "api-0");
+        node.pass(MINUTE);
+        node.setApiUp(false);
+        node.agent.stop();
+        node.repeat(1, MINUTE, api::oomKill);
+        node.startAgent();
+        for (int minutes : List.of(-1, -60)) {
+            node.pass(MINUTE);
+            node.stepClock(Duration.ofMinutes(minutes));
+        }
+        node.pass(MINUTE);
+        node.agent.stop();
+        node.startAgent();
+        node.setApiUp(true);
+        node.pass(2 * MINUTE);
+
+        assertEquals(
+                List.of("oom"), node.spans().stream().map(AlertNode.Span::alert).toList());
     }
 }

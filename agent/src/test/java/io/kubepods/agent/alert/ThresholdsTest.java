@@ -126,7 +126,7 @@ class ThresholdsTest extends AlertScenario {
     }
 
     @ParameterizedTest
-    @CsvSource({"KubepodsThrottledTooLong, oom", "KubepodsOom, throttled", "'KubepodsOomLoop,throttled', ''"})
+    @CsvSource({"KubepodsThrottledTooLong, oom", "KubepodsOOM, throttled", "'KubepodsOomLoop,throttled', ''"})
     void theNameOfAnAlertAcceptsItsProblems(String accepted, String left) throws IOException {
         TestPod pod = node.run("shop", "web-0");
         pod.accept(accepted);

@@ -244,7 +244,7 @@ class StateFileTest {
                     List.of(
                             "Ignoring state file " + path
                                     + ": it has version 2, this agent needs version 1. Renamed to " + path
-                                    + ".aside. OOM counts start from zero, and earlier terminations are lost. Open alerts close until their problems are found again."),
+                                    + ".aside. Earlier OOM counts and terminations are lost. Open alerts close, and open again if their problems go on."),
                     log.lines());
         }
         assertEquals(text, Files.readString(directory.resolve("ooms.json.aside")));
@@ -332,7 +332,7 @@ class StateFileTest {
                     List.of(
                             "Ignoring state file " + path
                                     + ": it is damaged, or not a state file of this agent. Renamed to " + path
-                                    + ".aside. OOM counts start from zero, and earlier terminations are lost. Open alerts close until their problems are found again."),
+                                    + ".aside. Earlier OOM counts and terminations are lost. Open alerts close, and open again if their problems go on."),
                     log.lines());
         }
     }

@@ -184,14 +184,13 @@ public final class TerminationLog {
         return added;
     }
 
-    /** A termination can get its record, or another time, after a step of the clock. */
+    /** Adds the last step of the clock to a termination from before that step, whose record or time is new. */
     private Termination withClockStep(Termination end) {
-        boolean hasKnownTime = values(records)
-                .anyMatch(each ->
-                        Objects.equals(each.id(), end.id()) && each.time().equals(end.time()));
-        return hasKnownTime
-                ? end
-                : end.toBuilder().clockStepMillis(null).build().afterClockStep(clock.jumpSince(end.time()));
+        boolean isKnown = end.clockStepMillis() != null
+                || values(records)
+                        .anyMatch(each -> Objects.equals(each.id(), end.id())
+                                && each.time().equals(end.time()));
+        return isKnown ? end : end.afterClockStep(clock.jumpSince(end.time()));
     }
 
     void noteClockStep(long millis) {

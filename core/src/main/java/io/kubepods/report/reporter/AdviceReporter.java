@@ -159,7 +159,14 @@ public final class AdviceReporter {
         return edits.stream()
                 .filter(edit -> edit.field().equals(name))
                 .findFirst()
-                .map(edit -> new AdviceReport.Setting(name, setting.now(), edit.to(), edit.to(), change, reason, null))
+                .map(edit -> new AdviceReport.Setting(
+                        name,
+                        setting.now(),
+                        edit.to(),
+                        edit.to(),
+                        change,
+                        isLimit ? "only if its work can wait, and with the annotation above" : reason,
+                        null))
                 .orElse(new AdviceReport.Setting(name, setting.now(), setting.now(), null, null, reason, null));
     }
 
