@@ -1,5 +1,5 @@
 # The recommended values for a cluster with kube-prometheus-stack. values.yaml explains each.
-# Add your image, and commonLabels.release with the name of the stack's release.
+# --set recommended=true applies this file. Add your image, and commonLabels.release with the name of the stack's release.
 metrics:
   profile: lean # the series of the dashboards and alerts
 web:

@@ -5,10 +5,8 @@ namespace: kubepods-exporter
 resources:
   - recommended.yaml
   - ../../dashboards
-images:
-  - name: kubepods-exporter
-    newName: registry.example.com/kubepods-exporter
-    newTag: "COMMIT"
+# The image that you have pushed. Set it here, or in a kustomization that has this one as its base.
+# images: [{name: kubepods-exporter, newName: registry.example.com/kubepods-exporter, newTag: "COMMIT"}]
 labels:
   - pairs:
       release: kube-prometheus-stack # the name of the stack's release

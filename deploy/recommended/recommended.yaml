@@ -322,11 +322,12 @@ spec:
             }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }} {{- if match "1$" (printf
             "%.1f" $value) }} Its memory grows steadily, so look for a leak. A higher
             limit only gains time.{{ end }} {{- if ge $value 1.0 }} Raise {{ $labels.setting
-            }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.{{ end
-            }} Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else
-            }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
-            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since
-            1d'
+            }} to {{ printf "%.0f" $value }}Mi, and the memory request with it. {{- if
+            match "^spec" $labels.setting }} The command shows if the containers'' own
+            limits must rise too.{{ end }}{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -336,7 +337,9 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by, alert,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             (
               ceil(last_over_time(kubepods_alert_recommended_bytes{alert=~"oom|oom_loop", exported_namespace=""}[30m]) / 2^20)
@@ -347,19 +350,25 @@ spec:
             )
           ) + max without (
             pod, instance, node, recommended, leak, muted_by, alert,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             0.1 + 0 * last_over_time(kubepods_alert{alert=~"oom|oom_loop", exported_namespace="", leak="true"}[30m])
             or 0 * last_over_time(kubepods_alert{alert=~"oom|oom_loop", exported_namespace=""}[30m])
           ) unless ignoring (alert, problem, cause) (
             max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             )
@@ -374,10 +383,12 @@ spec:
             . }}{{ end }} ({{ $labels.cause }}). {{- if match "1$" (printf "%.1f" $value)
             }} Its memory grows steadily, so look for a leak. A higher limit only gains
             time.{{ end }} {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf
-            "%.0f" $value }}Mi, and the memory request with it.{{ end }} Run: kubectl
-            kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print
-            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
+            "%.0f" $value }}Mi, and the memory request with it. {{- if match "^spec" $labels.setting
+            }} The command shows if the containers'' own limits must rise too.{{ end }}{{
+            end }} Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else
+            }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since
+            1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -387,25 +398,33 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             ceil(last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m]) / 2^20)
             or 0 * last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
           ) + max without (
             pod, instance, node, recommended, leak, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             0.1 + 0 * last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace="", leak="true"}[5m])
             or 0 * last_over_time(kubepods_alert{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
           ) unless ignoring (alert, problem, cause) (
             max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
             ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{alert="oom_loop", muted_by="", exported_namespace=""}[5m])
             )
@@ -429,7 +448,9 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by, setting,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             last_over_time(kubepods_alert{alert="evicted", muted_by="", exported_namespace=""}[30m])
           )
@@ -452,7 +473,9 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by, problem, setting,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="pod_down", muted_by="", exported_namespace="", setting="limits.cpu"}[30m]))
             or 0 * last_over_time(kubepods_alert{alert="pod_down", muted_by="", exported_namespace=""}[30m])
@@ -466,10 +489,11 @@ spec:
             $labels.limit }} of {{ . }}{{ end }} makes a probe fail. {{- if gt $value
             1e9 }} The node cannot spare more CPU, so add replicas instead of raising
             the limit. {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{
-            printf "%.0f" $value }}m.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
-            "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
-            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
-            }} --since 1d'
+            printf "%.0f" $value }}m. {{- if match "^spec" $labels.setting }} The command
+            shows if the containers'' own limits must rise too.{{ end }}{{ end }} Run:
+            kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain
+            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -479,19 +503,25 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m]))
             or 0 * last_over_time(kubepods_alert{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m])
           ) unless ignoring (alert, problem, cause) (
             max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
             ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
             )
@@ -507,10 +537,12 @@ spec:
             `.*\.0?(\d+)(\d\d)` "$1.$2" $digits }} s at a time{{ end }}. {{- if gt $value
             1e9 }} The node cannot spare more CPU, so add replicas instead of raising
             the limit. {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{
-            printf "%.0f" $value }}m.{{ end }} If no client waits, you can accept the
-            delay instead. Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{
-            else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
-            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}'
+            printf "%.0f" $value }}m. {{- if match "^spec" $labels.setting }} The command
+            shows if the containers'' own limits must rise too.{{ end }}{{ end }} If no
+            client waits, you can accept the delay instead. Run: kubectl kubepods {{ if
+            eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
+            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
+            }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
           summary: A CPU limit keeps delaying the work of {{ if eq $labels.workload "*"
             }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
@@ -518,24 +550,32 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by, problem,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="throttled", muted_by="", exported_namespace=""}[30m]))
             or 0 * last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""}[30m])
           ) + max without (
             pod, instance, node, recommended, leak, muted_by, problem,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""}[30m])
           ) / 100 unless ignoring (alert, problem, cause) (
             max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
             ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_cores{limit!="", workload!="*", exported_namespace=""}[30m])
             )
@@ -548,10 +588,12 @@ spec:
             away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}
             {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead
             of raising the limit. {{- else if ge $value 1.0 }} Raise {{ $labels.setting
-            }} to {{ printf "%.0f" $value }}m, and a lower limit with it.{{ end }} Run:
-            kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain
-            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }}{{ end }} -n {{ $labels.namespace }}'
+            }} to {{ printf "%.0f" $value }}m, and a lower limit with it. {{- if match
+            "^spec" $labels.setting }} The command shows if the containers'' own limits
+            must rise too.{{ end }}{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -561,7 +603,9 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="cpu_contention", muted_by="", exported_namespace=""}[30m]))
             or 0 * last_over_time(kubepods_alert{alert="cpu_contention", muted_by="", exported_namespace=""}[30m])
@@ -573,10 +617,11 @@ spec:
           description: 'It rereads its files or waits for memory at {{ if match "^spec"
             $labels.setting }}the pod''s{{ else }}a{{ end }} limit{{ with $labels.limit
             }} of {{ . }}{{ end }}. {{- if ge $value 1.0 }} Raise {{ $labels.setting }}
-            to {{ printf "%.0f" $value }}Mi.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
-            "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
-            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
-            }}'
+            to {{ printf "%.0f" $value }}Mi. {{- if match "^spec" $labels.setting }} The
+            command shows if the containers'' own limits must rise too.{{ end }}{{ end
+            }} Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain
+            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -586,19 +631,25 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             ceil(last_over_time(kubepods_alert_recommended_bytes{alert="reclaiming", muted_by="", exported_namespace=""}[30m]) / 2^20)
             or 0 * last_over_time(kubepods_alert{alert="reclaiming", muted_by="", exported_namespace=""}[30m])
           ) unless ignoring (alert, problem, cause) (
             max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             )
@@ -610,10 +661,11 @@ spec:
           description: 'At this rate, it reaches a limit in {{ printf "%.6f" $value |
             reReplaceAll `.*\.` "" | humanizeDuration }}. Look for a leak. A higher limit
             only delays the kill. {{- if ge $value 1.0 }} To gain time, raise {{ $labels.setting
-            }} to {{ printf "%.0f" $value }}Mi.{{ end }} Run: kubectl kubepods {{ if eq
-            $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
-            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
-            }} -n {{ $labels.namespace }}'
+            }} to {{ printf "%.0f" $value }}Mi. {{- if match "^spec" $labels.setting }}
+            The command shows if the containers'' own limits must rise too.{{ end }}{{
+            end }} Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else
+            }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: The memory of container {{ $labels.container }} of {{ if eq $labels.workload
@@ -622,24 +674,32 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             ceil(last_over_time(kubepods_alert_recommended_bytes{alert="memory_grows", muted_by="", exported_namespace=""}[30m]) / 2^20)
             or 0 * last_over_time(kubepods_alert{alert="memory_grows", muted_by="", exported_namespace=""}[30m])
           ) + min without (
             pod, instance, node, recommended, leak, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             last_over_time(kubepods_alert{alert="memory_grows", muted_by="", exported_namespace=""}[30m])
           ) / 1e6 unless ignoring (alert, problem, cause) (
             max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             )
@@ -651,10 +711,12 @@ spec:
           description: 'Its working set stays near {{ if match "^spec" $labels.setting
             }}the pod''s{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{
             end }}, and the kernel can free hardly any of it. {{- if ge $value 1.0 }}
-            Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }} Run:
-            kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain
-            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }}{{ end }} -n {{ $labels.namespace }}'
+            Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi. {{- if match
+            "^spec" $labels.setting }} The command shows if the containers'' own limits
+            must rise too.{{ end }}{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -664,19 +726,25 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             ceil(last_over_time(kubepods_alert_recommended_bytes{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m]) / 2^20)
             or 0 * last_over_time(kubepods_alert{alert="memory_near_limit", muted_by="", exported_namespace=""}[30m])
           ) unless ignoring (alert, problem, cause) (
             max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             ) != ignoring (limit) group_left () max without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_bytes{limit!="", workload!="*", exported_namespace=""}[30m])
             )
@@ -686,10 +754,12 @@ spec:
       - alert: KubepodsProblem
         annotations:
           description: 'The runbook says what that means. {{- if ge $value 1.0 }} Raise
-            {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi.{{ end }} Run: kubectl
-            kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print
-            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }}{{ end }} -n {{ $labels.namespace }}'
+            {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi. {{- if match "^spec"
+            $labels.setting }} The command shows if the containers'' own limits must rise
+            too.{{ end }}{{ end }} Run: kubectl kubepods {{ if eq $labels.workload "*"
+            }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -699,7 +769,9 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             ceil(last_over_time(kubepods_alert_recommended_bytes{alert="problem", muted_by="", exported_namespace=""}[30m]) / 2^20)
             or 0 * last_over_time(kubepods_alert{alert="problem", muted_by="", exported_namespace=""}[30m])
@@ -838,25 +910,33 @@ spec:
           (
             min without (
               pod, instance, node, recommended, leak, muted_by, setting,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m]))
             )
             or min without (
               pod, instance, node, recommended, leak, muted_by, setting,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               0 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])
             )
           ) unless ignoring (alert, problem, cause, setting) (
             min without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])
             ) != ignoring (limit) group_left () min without (
               pod, instance, node, recommended, leak, muted_by, alert, problem, cause, limit,
-              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
             ) (
               last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])
             )
@@ -890,7 +970,9 @@ spec:
         expr: |
           max without (
             pod, instance, node, recommended, leak, muted_by, setting,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version
+            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch
           ) (
             ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[30m]) / 2^20)
             or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[30m])

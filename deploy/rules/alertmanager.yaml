@@ -1,9 +1,12 @@
-# A route for Alertmanager: one message for each workload, sent to its team. The agent needs --kube.pod-labels=team.
+# A route for Alertmanager: one message for each workload, sent to its team. Set the chart's metrics.podLabels to [team].
 route:
   receiver: platform # alerts about nodes and agents, and about pods of no known team
   group_by: [cluster, namespace, workload_kind, workload, severity] # a new alert in a group that has been sent waits for group_interval
   repeat_interval: 12h
   routes:
+  - {matchers: [severity = critical], receiver: pager, group_by: [cluster, instance, namespace, workload_kind, workload], continue: true}
+  - matchers: ['container =~ "istio-proxy|linkerd-proxy|consul-dataplane|kuma-sidecar"', severity != critical]
+    group_by: [cluster, container, alertname] # the platform team sets the limits of a mesh's proxy
   - {matchers: [severity = critical, 'pod = ""', 'workload = ""'], group_by: [cluster, instance, alertname]}
   - matchers: [label_team = checkout]
     receiver: checkout
@@ -11,6 +14,7 @@ route:
     - &waits {matchers: [alertname = KubepodsCpuContention], group_by: [cluster, namespace, alertname]}
   - {matchers: [label_team = search], receiver: search, routes: [*waits]}
   - *waits
+  - {receiver: platform} # also gets the critical alerts that only the pager's route has matched
 
 # Leaves out a symptom while its workload or pod has the alert that says more.
 inhibit_rules:
@@ -31,7 +35,26 @@ inhibit_rules:
   target_matchers: ['alertname =~ "Kubepods(Pod)?Throttled(InBursts)?"']
   equal: [cluster, namespace, pod]
 
+# Alertmanager's default messages have only labels. These have the cause, the value to set and the command. Enter your own URLs and key.
 receivers:
-- {name: platform, webhook_configs: [{url: "https://chat.example.com/platform"}]}
-- {name: checkout, webhook_configs: [{url: "https://chat.example.com/checkout"}]}
-- {name: search, webhook_configs: [{url: "https://chat.example.com/search"}]}
+- name: platform
+  slack_configs:
+  - &slack
+    api_url: https://chat.example.com/platform
+    send_resolved: true
+    fallback: &summary '{{ if eq .Status "resolved" }}Resolved: {{ end }}{{ (index .Alerts 0).Annotations.summary | reReplaceAll "<" "&lt;" }}'
+    title: *summary
+    title_link: '{{ (index .Alerts 0).Annotations.runbook_url }}'
+    text: |-
+      {{ range $i, $alert := .Alerts.Firing }}{{ if lt $i 5 }}{{ with $alert.Annotations }}
+      {{- if or $i (ne .summary (index $.Alerts 0).Annotations.summary) }}{{ .summary | reReplaceAll "<" "&lt;" }} {{ end }}
+      {{- .description | reReplaceAll "<" "&lt;" }}
+      {{ end }}{{ end }}{{ end }}{{ if gt (len .Alerts.Firing) 5 }}These are 5 of {{ len .Alerts.Firing }} alerts.{{ end }}
+- {name: checkout, slack_configs: [{<<: *slack, api_url: "https://chat.example.com/checkout"}]}
+- {name: search, slack_configs: [{<<: *slack, api_url: "https://chat.example.com/search"}]}
+- name: pager
+  pagerduty_configs:
+  - routing_key: YOUR-KEY
+    description: '{{ with (index .Alerts 0).Annotations }}{{ .summary }} {{ .description }}{{ end }}'
+    severity: critical
+    links: [{text: Runbook, href: '{{ (index .Alerts 0).Annotations.runbook_url }}'}]

@@ -197,3 +197,10 @@ tests:
   - expr: count by (job) (last_over_time(ALERTS{alertname="KubepodsAgentWithoutAlerts", alertstate="firing"}[1h]))
     eval_time: 20m
     exp_samples: [{labels: '{job="old"}', value: 1}, {labels: '{job="disabled"}', value: 1}]
+# Labels of the agent's pod and of its node make no alerts of their own.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="evicted", pod="web-0", namespace="shop", workload_kind="Deployment", workload="web", service_instance_id="a", k8s_pod_name="agent-a", zone="a", instance_type="a"}', values: '1'}
+  - {series: 'kubepods_alert{alert="evicted", pod="web-1", namespace="shop", workload_kind="Deployment", workload="web", service_instance_id="b", k8s_pod_name="agent-b", zone="b", instance_type="b"}', values: '1'}
+  promql_expr_test:
+  - {expr: 'count(ALERTS{alertname="KubepodsPodEvicted"})', eval_time: 1m, exp_samples: [{labels: '{}', value: 1}]}

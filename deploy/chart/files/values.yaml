@@ -1,3 +1,6 @@
+# Scraping, alerts and dashboards for kube-prometheus-stack, as in recommended.yaml. It changes the defaults that are commented out below.
+recommended: false
+
 # Privilege level. deploy/README.md lists the metrics of each level.
 #   minimal   user 10990 without capabilities, in its own pid namespace
 #   standard  minimal plus hostPID, for the pods' network traffic, oom_score_adj and the order of OOM kills
@@ -11,9 +14,12 @@ metrics:
   # alerts     those of the supplied alerts
   # essential  throttling, working set, OOM kills and problems, about ten series for each pod
   # verdicts   only the open alerts and the agent's health. It needs prometheusRule.alerts=workloads or portable
-  profile: full
+  # Recommended: lean.
+  # profile: full
   # Metrics to add to the profile, for example [kubepods_pod_tcp_*, container_oom_events_total].
   include: []
+  # Labels of pods to export and to add to their alerts (--kube.pod-labels). [team] gives label_team, by which Alertmanager can route.
+  podLabels: []
 
 throttle:
   # A CPU limit that keeps delaying work by this long is a warning, and fires KubepodsThrottledTooLong. 100ms to 30s. Default: 150ms.
@@ -75,8 +81,8 @@ heap: ""
 # The kubelet evicts critical pods last.
 priorityClassName: system-node-critical
 resourceQuota:
-  # Create a quota for critical pods. GKE refuses them outside kube-system without one. It does no harm elsewhere.
-  create: false
+  # Create a quota for critical pods. GKE refuses them outside kube-system without one. It does no harm elsewhere. Recommended: true.
+  # create: false
   # Number of critical pods in the namespace, at least one for each node.
   pods: 10000
 # Tolerates every taint, because metrics are needed most on nodes that are drained, full or not ready.
@@ -122,8 +128,8 @@ kubelet:
 
 web:
   # Serve pages and JSON only on loopback (--web.private-reports), so that pods cannot read them. The kubectl plugin and port forwarding
-  # still work, but there is no helm test. Metrics and probes stay open.
-  privateReports: false
+  # still work, but there is no helm test. Metrics and probes stay open. Recommended: true.
+  # privateReports: false
   # TLS, users and HTTP headers (--web.config.file). Each key is a file of a Secret, which is mounted as a directory. The key web-config.yaml
   # is required and refers to the other files by relative paths.
   #   web-config.yaml: |
@@ -190,8 +196,8 @@ plugin:
 
 # For the Prometheus Operator.
 podMonitor:
-  # Create a PodMonitor for /metrics.
-  enabled: false
+  # Create a PodMonitor for /metrics. Recommended: true.
+  # enabled: false
   # Default: monitoring.coreos.com/v1. The managed Prometheus of AKS needs azmonitoring.coreos.com/v1.
   apiVersion: ""
   # Default: the agent's namespace.
@@ -227,12 +233,13 @@ serviceMonitor:
 prometheus: {}
 
 prometheusRule:
-  # Create a PrometheusRule with the rules of deploy/rules.
-  enabled: false
+  # Create a PrometheusRule with the rules of deploy/rules. Recommended: true.
+  # enabled: false
   # workloads  one alert for each workload and container. Choose them for a new installation
   # portable   the same alerts, but one for each pod
   # classic    older rules, which compute the alerts from the metrics
-  alerts: classic
+  # Recommended: workloads.
+  # alerts: classic
   # Default: the agent's namespace.
   namespace: ""
   # Labels that your Prometheus selects. kube-prometheus-stack needs {release: NAME}, with the name of its release. additionalLabels means the same.
@@ -254,6 +261,8 @@ prometheusRule:
   namespaces: []
   # Never alert on pods of these namespaces.
   excludedNamespaces: []
+  # Labels that your scrape adds and that differ between nodes, for example [rack]. The alerts by workload drop them, like the zone and the machine type.
+  nodeLabels: []
   # Address of your own runbooks, for example https://wiki.example.com/alerts/ with the last slash. The alert's name in lower case is added to it.
   runbookUrl: ""
 
@@ -262,10 +271,10 @@ openshift:
   # namespace also needs the label openshift.io/cluster-monitoring=true, which namespace.create adds.
   clusterMonitoring: false
 
-# Dashboards for Grafana's sidecar.
+# Dashboards for Grafana's sidecar, or for its Operator.
 dashboards:
-  # Create a ConfigMap for each dashboard in dashboards/.
-  enabled: false
+  # Create a ConfigMap for each dashboard in dashboards/. Recommended: true.
+  # enabled: false
   # Default: the agent's namespace.
   namespace: ""
   # Labels that the sidecar selects.
@@ -273,6 +282,8 @@ dashboards:
     grafana_dashboard: "1"
   # Annotations, for example for the folder.
   annotations: {}
+  # For the Grafana Operator: the labels of your Grafana object, for example {dashboards: grafana}. Adds a GrafanaDashboard for each ConfigMap.
+  grafanaInstanceLabels: {}
 
 networkPolicy:
   # Allow connections only from the peers below, and to the API server; with kubelet.config or .stats also to the kubelet. Its probes always

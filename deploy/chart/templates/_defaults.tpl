@@ -4,6 +4,10 @@ Every template begins with it. Helm hides values.yaml from templates, so files/v
 */}}
 {{- define "kubepods-exporter.defaults" }}
 {{- include "kubepods-exporter.addMissing" (list .Values (.Files.Get "files/values.yaml" | fromYaml) "") }}
+{{- if .Values.recommended }}
+{{- include "kubepods-exporter.addMissing" (list .Values (.Files.Get "recommended.yaml" | fromYaml) "") }}
+{{- end }}
+{{- include "kubepods-exporter.addMissing" (list .Values (.Files.Get "files/defaults.yaml" | fromYaml) "") }}
 {{- end }}
 
 {{- /* Takes a list: a map of values, its defaults, and its path. */}}

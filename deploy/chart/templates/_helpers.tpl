@@ -164,6 +164,9 @@ httpGet: {path: {{ last . }}, port: metrics, scheme: {{ $.Values.web.tls | terna
 {{- if and .Values.heap (contains (quote "_JAVA_OPTIONS") (toJson .Values.env)) }}
 {{- fail "heap and _JAVA_OPTIONS in env exclude each other: add -Xmx to the variable." }}
 {{- end }}
+{{- if and .Values.metrics.podLabels (contains "--kube.pod-labels" (toJson .Values.extraArgs)) }}
+{{- fail "metrics.podLabels and --kube.pod-labels in extraArgs exclude each other: list all labels in metrics.podLabels." }}
+{{- end }}
 {{- if and .Values.kubelet.insecureSkipTlsVerify (not (or .Values.kubelet.config .Values.kubelet.stats)) }}
 {{- fail "kubelet.insecureSkipTlsVerify needs kubelet.config or kubelet.stats: nothing else is asked of the kubelet." }}
 {{- end }}

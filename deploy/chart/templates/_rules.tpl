@@ -7,6 +7,7 @@
 {{- else }}
 {{- range .Values.env }}{{ if eq .name $variable }}{{ $keys = .value }}{{ end }}{{ end }}
 {{- end }}
+{{- with .Values.metrics.podLabels }}{{ $keys = join "," . }}{{ end }}
 {{- range .Values.extraArgs }}
 {{- if hasPrefix "--kube.pod-labels=" . }}{{ $keys = trimPrefix "--kube.pod-labels=" . }}{{ end }}
 {{- end }}
@@ -30,13 +31,16 @@
 {{- $_ := set (last .) "expr" $expr }}
 {{- end }}
 
-{{- /* Narrows a portable alert to the chosen namespaces and to this DaemonSet. Takes a list: the root, the alert's traits, and the alert. */}}
+{{- /* Fits a portable alert to this DaemonSet, the labels of the nodes and the chosen namespaces. Takes a list: the root, the alert's traits, and the alert. */}}
 {{- define "kubepods-exporter.narrowPortable" }}
 {{- $settings := (first .).Values.prometheusRule }}
 {{- $rule := last . }}
 {{- $name := include "kubepods-exporter.name" (first .) }}
 {{- if not (contains "kubepods-exporter" $name) }}
 {{- $_ := set $rule "expr" (replace ".*kubepods-exporter.*" $name $rule.expr) }}
+{{- end }}
+{{- with (first .).Values.prometheusRule.nodeLabels }}
+{{- $_ := set $rule "expr" (replace " without (" (printf " without (%s," (join ", " .)) $rule.expr) }}
 {{- end }}
 {{- if (index . 1).ofNamespace }}
 {{- range $operator, $namespaces := dict "=~" $settings.namespaces "!~" $settings.excludedNamespaces }}

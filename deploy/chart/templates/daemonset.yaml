@@ -105,6 +105,9 @@ spec:
             {{- with .Values.metrics.include }}
             - {{ print "--metrics.include=" (join "," .) | quote }}
             {{- end }}
+            {{- with .Values.metrics.podLabels }}
+            - {{ print "--kube.pod-labels=" (join "," .) | quote }}
+            {{- end }}
             {{- if .Values.kubeEvents }}
             - --kube.events
             {{- end }}

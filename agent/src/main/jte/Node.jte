@@ -29,6 +29,12 @@
         <div><dt>${fact.getKey()}</dt><dd>${fact.getValue().isBlank() ? "unknown" : fact.getValue()}</dd></div>
       @endfor
     </dl>
+    @if(page.node().containers().isEmpty())
+      <p>
+        The agent finds no pods on this machine. Either no kubelet runs here, or <code>--path.cgroupfs</code> is not the node's cgroup tree.
+        To try the agent without a cluster, start it with <code>--demo</code>.
+      </p>
+    @endif
     @template.Table(table)
     @if(table.rows().size() < selected.size())
       <p><a href="${query.link(query.order(), true)}">All ${selected.size()} containers</a></p>

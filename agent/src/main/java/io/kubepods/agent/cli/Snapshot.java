@@ -11,6 +11,7 @@ public final class Snapshot {
     private Snapshot() {}
 
     /** Reads the node once and prints its metrics in the text format. */
+    @SuppressWarnings("try") // the sampler is only closed here
     public static void print(Launcher launcher, Config config, OutputStream out)
             throws IOException, InterruptedException {
         try (LocalNode node = launcher.open(config);

@@ -43,7 +43,7 @@ class DeployContractTest {
     void chartValues() throws IOException {
         Contract values = new Contract(
                 "chart-values.txt", "The chart no longer has: %s.", "Values files of released versions rely on it.");
-        readDefaults("", new YAMLMapper().readTree(Files.readString(CHART.resolve("values.yaml"))), values);
+        readDefaults("", ChartValues.defaults(), values);
         JsonNode schema = new ObjectMapper().readTree(Files.readString(CHART.resolve("values.schema.json")));
         readTypes("", schema, schema.path("definitions"), values);
         values.check();

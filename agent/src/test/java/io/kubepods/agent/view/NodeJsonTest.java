@@ -1,10 +1,13 @@
 package io.kubepods.agent.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.PodsFileScenario;
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -31,5 +34,13 @@ class NodeJsonTest extends PodsFileScenario {
                         + "\"trouble\":0,"
                         + "\"reasons\":[],\"problems\":[],\"cpu\":{\"throttledSpans\":[null]},\"memory\":{},\"podLimits\":{},\"drift\":[],\"podDrift\":[],\"findings\":[],\"evictionRank\":1}",
                 json.path("containers").path(0).toString().replaceAll("(null,)+", ""));
+    }
+
+    @Test
+    void aMachineWithoutPodsSaysSoAndNamesTheDemo() throws Exception {
+        assertTrue(Rendered.html(Rendered.get(sampler, "/", Map.of())).matches("(?s).*finds no pods.*--demo.*"));
+        node.add(UID, ID);
+        sampler.tick();
+        assertFalse(Rendered.html(Rendered.get(sampler, "/", Map.of())).contains("--demo"));
     }
 }

@@ -22,6 +22,14 @@ public final class Queries {
     private static final String OF_AGENT =
             "kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version";
 
+    /** The OpenTelemetry Collector adds these for the agent's pod and its node. */
+    private static final String OF_OTLP =
+            "service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time";
+
+    /** Scrapes often copy these from the node. The chart can add more. */
+    private static final String OF_NODE =
+            "zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch";
+
     private Queries() {}
 
     static String is(Alert alert) {
@@ -56,6 +64,10 @@ public final class Queries {
     static String join(String operator, String query, String... moreDropped) {
         String dropped =
                 Stream.concat(Stream.of(OF_REPLICA), Stream.of(moreDropped)).collect(Collectors.joining(", "));
-        return "%s without (\n  %s,\n  %s\n) (\n%s)".formatted(operator, dropped, OF_AGENT, query.indent(2));
+        return "%s without (\n%s) (\n%s)"
+                .formatted(
+                        operator,
+                        String.join(",\n", dropped, OF_AGENT, OF_OTLP, OF_NODE).indent(2),
+                        query.indent(2));
     }
 }

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -46,8 +49,16 @@ public final class RunningAlertmanager implements AutoCloseable {
         this(directory, shippedRoute(), "10s", "1s", repeatInterval);
     }
 
-    static String shippedRoute() throws IOException {
+    static String shippedFile() throws IOException {
         return Files.readString(Rules.FILE.resolveSibling("alertmanager.yaml"));
+    }
+
+    /** Has webhooks instead of Slack, because those get the labels. The pager gets nothing. */
+    static String shippedRoute() throws IOException {
+        String receivers = Stream.of("platform", "checkout", "search")
+                .map("{name: %1$s, webhook_configs: [{url: 'https://chat.example.com/%1$s'}]}"::formatted)
+                .collect(Collectors.joining(", "));
+        return shippedFile().replaceFirst("(?s)\nreceivers:.*", "\nreceivers: [" + receivers + ", {name: pager}]\n");
     }
 
     public RunningAlertmanager(
@@ -55,11 +66,13 @@ public final class RunningAlertmanager implements AutoCloseable {
             throws IOException {
         webhook.createContext("/", exchange -> {
             messages.add(JsonMapper.shared().readTree(exchange.getRequestBody()));
-            exchange.sendResponseHeaders(200, -1);
+            exchange.sendResponseHeaders(200, 2);
+            exchange.getResponseBody().write("ok".getBytes(StandardCharsets.UTF_8)); // as Slack answers
             exchange.close();
         });
         webhook.start();
-        String config = route.replaceFirst("  repeat_interval: .*\n", "")
+        String config = ("global: {pagerduty_url: 'https://chat.example.com/pagerduty'}\n" + route)
+                .replaceFirst("  repeat_interval: .*\n", "")
                 .replace(
                         "https://chat.example.com",
                         "http://127.0.0.1:" + webhook.getAddress().getPort())
