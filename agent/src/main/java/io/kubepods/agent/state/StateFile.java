@@ -191,7 +191,7 @@ public final class StateFile {
                     : TerminationLog.State.EMPTY;
         } catch (JacksonException | DateTimeException e) {
             isLost = true;
-            log.warn("Ignoring the  terminations in state file {}: they are damaged. OOM counts continue.", file);
+            log.warn("Ignoring the terminations in state file {}: they are damaged. OOM counts continue.", file);
             return TerminationLog.State.EMPTY;
         }
     }
@@ -203,7 +203,7 @@ public final class StateFile {
                     : List.of();
         } catch (JacksonException | DateTimeException | NullPointerException e) {
             isLost = true;
-            log.warn("Ignoring the  alerts in state file {}: they are damaged. Open alerts may be sent again.", file);
+            log.warn("Ignoring the alerts in state file {}: they are damaged. Open alerts may be sent again.", file);
             return List.of();
         }
     }

@@ -66,7 +66,7 @@ final class IgnoredAnnotations implements PodCheck {
 
     private static Problem misspelt(String key, String right) {
         return ANNOTATION_IGNORED
-                .note("its annotation " + key + " has no effect, because the correct key is  " + right)
+                .note("its annotation " + key + " has no effect, because the correct key is " + right)
                 .build();
     }
 

@@ -82,7 +82,7 @@ class PodDiagnosisTest {
                 .set("/metadata", "annotations: {" + key + ": x, example.com/accept: x, kubepods-exporter/sized: x}")
                 .expect(
                         "",
-                        key + " has no effect, because the correct key is  kubepods-exporter/" + meant,
+                        key + " has no effect, because the correct key is kubepods-exporter/" + meant,
                         "!example.com",
                         "!sized");
     }

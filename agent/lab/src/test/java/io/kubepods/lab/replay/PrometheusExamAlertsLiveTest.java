@@ -40,11 +40,15 @@ class PrometheusExamAlertsLiveTest {
     /** The exam deletes this pod before its second kill is scraped. Only a classic alert begins for a deleted pod. */
     private static final String DELETED = "throttled-until-probe-fails";
 
-    /** The classic alert takes this pod for a victim. The portable one names it as the culprit, which takes longer. */
+    /** The classic alert takes this pod for a victim at once. The agent first looks for a culprit, which takes longer. */
     private static final String CULPRIT = "resized-after-throttling";
 
-    /** In this wave, a system service on the exam's one CPU keeps delaying HAProxy by 300 to 750 ms. */
-    private static final String CROWDED_WAVE = "slow-healthy-aside";
+    /**
+     * These waves keep the exam's one CPU busy, so alerts about waits for it are true. In the first, about twelve pods are delayed for half an hour, and
+     * no culprit clearly leads. In the second, a system service delays HAProxy by 300 to 750 ms.
+     */
+    private static final Map<String, String> CROWDED_WAVES =
+            Map.of("slow-healthy.zip", "(node_)?cpu_contention", "slow-healthy-aside.zip", "node_cpu_contention");
 
     private static final String CLASSIC = "min by (namespace) ("
             + SimulatedRuler.firing("min", "alert='', severity!='info', namespace!~'" + DELETED + "|" + CULPRIT + "'")
@@ -54,7 +58,6 @@ class PrometheusExamAlertsLiveTest {
     private static final Set<String> HARMED = Set.of(
             "oom-again-after-raise-twin", // is OOM-killed once, before its limit is raised
             "redis-bound-in-config-file", // has over 40 pauses of 150 to 240 ms under its CPU limit
-            "resized-after-throttling", // makes the others wait for the one CPU of the exam's node
             "leak-of-an-hour",
             "files-grow-for-an-hour");
 
@@ -90,9 +93,9 @@ class PrometheusExamAlertsLiveTest {
 
         deliver(scrapes).forEach((namespace, messages) -> {
             boolean isHealthy = wave.isHealthyWave() || namespace.endsWith("-twin");
-            boolean isCrowded = namespace.isEmpty()
-                    && wave.file().endsWith(CROWDED_WAVE + ".zip")
-                    && messages.get(0).equals("node_cpu_contention");
+            boolean isCrowded = messages.get(0)
+                    .matches(
+                            CROWDED_WAVES.getOrDefault(wave.file().getFileName().toString(), "none"));
             assertTrue(!isHealthy || isCrowded || HARMED.contains(namespace), namespace + " has got " + messages);
             assertTrue(String.join(", ", messages).matches(MESSAGES), namespace + " has got " + messages);
         });
