@@ -1,10 +1,14 @@
 # shellcheck shell=bash
 # Functions for scripts that run on the cluster. $out is the directory for results.
 
-# Repeats a command until it succeeds. The lab ends a guest that takes too long.
+# Repeats a command until it succeeds, for at most half an hour. The guest's own time limit can be hours.
 await() {
+  local deadline=$((EPOCHSECONDS + 1800))
   echo "$(date +%T) $*" >>"$out/steps"
-  until "$@"; do sleep 2; done
+  until "$@"; do
+    ((EPOCHSECONDS < deadline)) || { echo "Gave up after half an hour: $*" >&2; exit 1; }
+    sleep 2
+  done
 }
 
 # kubectl takes seconds to start here.

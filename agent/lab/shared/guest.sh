@@ -12,8 +12,7 @@ agent_address() { api observing/pods | jq -re '.items[] | select(.status.contain
 # The release begins with the values of the oldest chart, so the next upgrade reuses those.
 install_agent() {
   if mkdir /run/oldest 2>/dev/null; then
-    cp -r deploy/chart/{Chart.yaml,templates} /run/oldest/
-    install -D deploy/chart/values.yaml /run/oldest/files/values.yaml
+    cp -r deploy/chart/. /run/oldest/
     cp deploy/checks/released-values/7c3463d.yaml /run/oldest/values.yaml
     chart=/run/oldest upgrade --set web.privateReports=true,nameOverride=node-agent,plugin.prometheus=lab/prometheus-operated:9090 \
       --set-json 'plugin.subjects=[{"kind": "ServiceAccount", "name": "oncall", "namespace": "lab"}]' --set kubelet.stats=true,kubeEvents=true,plugin.logs=true
