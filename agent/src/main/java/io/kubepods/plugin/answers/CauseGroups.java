@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the symptoms with one cause into one entry. */
+/** Puts the symptoms with one cause into one entry, such as all pods on a dead or saturated node, or all workloads that a full quota blocks. */
 final class CauseGroups {
     private static final Comparator<Symptom> WORST_FIRST = Comparator.comparing(
                     (Symptom each) -> each.problem().log().isEmpty())

@@ -34,6 +34,7 @@ public record Gate(State state, String reason) {
     /** Such a container is ready before it crashes, and a busy kubelet can report the crash 20 s late. */
     private static final Duration LEAST_RUN_WITHOUT_PROBE = Duration.ofMinutes(1);
 
+    /** The longest time that the gate waits for two runs of a liveness probe, after any startup probe. */
     private static final Duration LONGEST_WATCH = Duration.ofMinutes(3);
 
     /** A kubelet sends 25 about a pod, and the gate lists only those of probes. */

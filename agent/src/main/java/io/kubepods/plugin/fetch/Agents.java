@@ -25,7 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the agents of many nodes, a limited number at a time. */
+/** Asks the agents of many nodes, a limited number at a time. In a large cluster, the largest cost is the TLS handshake for each agent. */
 public final class Agents {
     private static final int AT_ONCE = 32;
 

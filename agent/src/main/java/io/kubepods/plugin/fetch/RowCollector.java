@@ -62,6 +62,10 @@ final class RowCollector {
         objects = new ObjectCollector(sources.cluster());
     }
 
+    /**
+     * With -A and agents, reads no Events of pods, to spare the API server. So {@code top -A} misses stuck deletions and deferred resizes.
+     * It shows a failing volume only after two minutes, and a termination without evidence from Events.
+     */
     Snapshot collect(Consumer<Supplier<Snapshot>> preview) throws IOException, InterruptedException {
         boolean isEveryPod =
                 selection.namespace().isEmpty() && selection.labels().isEmpty();

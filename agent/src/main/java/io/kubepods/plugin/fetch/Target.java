@@ -75,7 +75,7 @@ public record Target(String namespace, String kind, String name) {
 
     /**
      * Also knows node/NAME and svc/NAME. These words can be namespaces too. A pod or workload there wins, and so does a namespace with pods if
-     * there is no such node or Service.
+     * there is no such node or Service. Node/NAME and Service/NAME are never ambiguous, because a namespace has no capital letters.
      */
     public static Target resolve(String text, String namespace, ObjectSource cluster)
             throws IOException, InterruptedException {

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param logs null to read none
  */
 public record EntryFixes(Collector sources, @Nullable LogSource logs) {
-    /** Each takes about ten requests. The text shows as many entries. */
+    /**
+     * Each takes about ten requests. The text shows as many entries.
+     * Later entries, which only JSON and {@code -o wide} show, may lack the fix's value and command.
+     */
     private static final int MAX_PODS = 10;
 
     public Overview addTo(Overview overview) throws InterruptedException {

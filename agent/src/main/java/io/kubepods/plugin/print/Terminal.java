@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The plugin's output. Only this class writes control characters, so text from pods and agents cannot. */
+/**
+ * The plugin's output. Only this class writes control characters, so text from pods and agents cannot.
+ * On a terminal, critical problems are red and warnings yellow, unless NO_COLOR is set.
+ */
 public final class Terminal {
     public record Size(int rows, int columns) {}
 

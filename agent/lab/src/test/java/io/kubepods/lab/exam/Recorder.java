@@ -18,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Records the raw inputs of agent and plugin, one wave at a time. recorder.c writes the file {@link #KERNEL}. The file {@link #API} has lines of
  * {@code TIME TYPE CONTENT}: the events of watches, the kubelet's pages, logs, and the steps of the exam. Times are monotonic, in milliseconds.
+ * In the replay, a read gets the last content that was recorded before its time. The format may change.
  */
 public final class Recorder {
     public static final String KERNEL = "kernel";

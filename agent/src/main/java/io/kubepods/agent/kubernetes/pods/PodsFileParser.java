@@ -34,7 +34,7 @@ import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
  * Reads a pods file one object after the other, because the file may be larger than the heap. It contains lists, arrays and
- * single objects in JSON or YAML, and may be compressed.
+ * single objects in JSON or YAML, and may be compressed. The kubelet's {@code /pods} is such a list too.
  */
 final class PodsFileParser {
     private static final String NO_PODS = "it is not a list of pods, as `kubectl get pods -A -o json` prints it";

@@ -14,7 +14,10 @@ final class TextFamily {
     private enum Notation {
         DECIMAL,
         WHOLE,
-        /** Milliseconds since 1970 as seconds. The Prometheus text format has no {@code _created} series. */
+        /**
+         * Milliseconds since 1970 as seconds. The Prometheus text format has no {@code _created} series.
+         * Counters have none in OpenMetrics either, because Prometheus would store it as a second series.
+         */
         CREATED
     }
 

@@ -25,7 +25,10 @@ public record ServiceProblems(Service service, Services all) {
     private static final int SEVERITY = 75;
     private static final int SUSPECTED = 50;
 
-    /** Returns at most one problem or note. */
+    /**
+     * Returns at most one problem or note.
+     * Without the sockets from an agent, an undeclared port is only a suspicion, because the program may still listen on it.
+     */
     public Optional<Problem> find() {
         if (service.selector().isEmpty()) {
             return Optional.of(SERVICE_MISMATCH
@@ -168,6 +171,7 @@ public record ServiceProblems(Service service, Services all) {
                 .filter(unused -> usesOthers);
     }
 
+    /** Reports a port that is closed, or open only on a loopback address such as 127.0.0.1, because a Service cannot reach it. */
     private Optional<Problem.Builder> bySockets(
             Problem.Builder problem, Backend backend, String number, List<String> listening) {
         problem.withoutEvidence()

@@ -133,7 +133,10 @@ public final class RolloutVerdict {
         return lastHealthy().isEmpty() && older().anyMatch(this::isFailing);
     }
 
-    /** Without a readiness probe, or with the strategy Recreate, a bad rollout replaces all old pods. */
+    /**
+     * Without a readiness probe, or with the strategy Recreate, a bad rollout replaces all old pods.
+     * The previous revision is then the baseline, until the rollout is no longer {@link #RECENT} or a new pod has worked for {@link #LONG_RUN}.
+     */
     private Optional<Revision> baseline() {
         boolean mayBeCause = !failsEverywhere()
                 && current.created().plus(RECENT).isAfter(now)
