@@ -7,6 +7,9 @@ import io.kubepods.diagnosis.Alert;
 /**
  * Harms with equal keys are one alert, even if the check that finds them changes.
  *
+ * <p>A crowded node's alert closes three minutes after its culprit is limited or deleted, because the key changes.
+ * After other fixes, and for Jobs, that takes up to ten minutes, because the earlier waits and use still count.
+ *
  * @param detail the cause of a node's OOM, the culprit of a crowded node with its limit, or the problem of an alert that several problems share; otherwise ""
  */
 record AlertKey(Alert alert, String namespace, String pod, String container, String detail) {

@@ -5,7 +5,10 @@ import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.PodSpec;
 import java.util.Set;
 
-/** Recognises a sidecar that uses up the CPU limit of its pod. It would take a higher limit too. */
+/**
+ * Recognises a sidecar that uses up the CPU limit of its pod. It would take a higher limit too.
+ * Such a pod gets no recommended CPU values, because the sidecar needs a limit of its own first.
+ */
 public final class BusySidecar {
     private static final double MOST_OF_LIMIT = 0.6;
 

@@ -29,7 +29,10 @@ final class EndedInstances {
     private final AtomicLong dropped = new AtomicLong();
 
     record Ended(Pod pod, String name, String id, Needs needs, long time, boolean isSeenFromBirth) {
-        /** True if it may not have come to its work. A job's whole run counts, unless it failed. */
+        /**
+         * True if it may not have come to its work. A job's whole run counts, unless it failed.
+         * A short run can raise the workload's recommended memory, but does not count as observed time.
+         */
         boolean isShort() {
             Pod.Container status = pod.containers().get(id);
             ContainerExit exit = status == null ? null : status.exit();

@@ -31,7 +31,11 @@ final class RuntimeNeeds {
         return heap != null && heap.isFixed() && runtime.isProven() && !heap.isWholeRuntime();
     }
 
-    /** @param peakBytes the most memory that the kernel could not have reclaimed */
+    /**
+     * If GOMEMLIMIT follows the memory limit, that limit never falls below twice the peak use, because Go needs room to collect.
+     *
+     * @param peakBytes the most memory that the kernel could not have reclaimed
+     */
     static Needs add(Needs needs, RuntimeFacts runtime, Resources now, long peakBytes) {
         if (runtime.threads() != null && runtime.threads().isCollectorBusy()) {
             Need none = Need.UNKNOWN.doubted(Kind.COLLECTOR_BUSY);

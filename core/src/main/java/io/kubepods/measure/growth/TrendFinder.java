@@ -122,7 +122,10 @@ public final class TrendFinder implements FloorHistory.Visitor {
         return floors[older - 1] + share * (floors[older] - floors[older - 1]);
     }
 
-    /** False if the memory stayed about as high at an earlier time, and came down again: a collector's sawtooth, or a daily cycle. */
+    /**
+     * False if the memory stayed about as high at an earlier time, and came down again: a collector's sawtooth, or a daily cycle.
+     * A large daily cycle looks like a leak on its first day, because the history has no earlier peak yet.
+     */
     private boolean isNewGround(int start) {
         double bar = floors[0] - 0.7 * (floors[0] - floors[start]);
         int highUntil = ages[start];

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The record of an end needs the open files from before it. So ticks count those of one process in each container, with one system call. A
  * search for that process follows the container's start, and then a scrape every five minutes.
+ * A burst of open files just before a termination can be missed, because it may fall between two counts.
  */
 public final class LimitsReader {
     private static final long SECOND = 1_000_000_000L;

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Up to Linux 6.10, only the cgroup that asked counts a refusal, whichever limit it was. Since 6.11, the cgroup with the limit counts it in
  * pids.events.local, and in pids.events like all cgroups above (pids_event of kernel/cgroup/pids.c).
+ * So since 6.11, a refusal at the pod's limit names no container.
+ *
+ * <p>Refusals by kernel.pid_max, kernel.threads-max and ulimit -u are not counted, because pids.events does not have them.
  */
 final class ThreadRefusals {
     private enum Key {

@@ -209,6 +209,7 @@ public final class CpuObserver {
     /**
      * On a busy node, a container gets about the CPUs that it requests. With half of its bursts' size, each takes two periods, and more than their
      * size hardly helps. The largest bursts may only catch up with work that has waited, so all steps are bounded.
+     * A small request rises at once to half of the bursts' size, but at most to one core or twice the usual use, whichever is higher.
      */
     private long requestForBursts(long now, double usualCores) {
         double bursts = Math.max(usualCores, periods.highest());

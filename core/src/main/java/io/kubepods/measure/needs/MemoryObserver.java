@@ -116,7 +116,10 @@ public final class MemoryObserver {
         peakWithoutCache = Math.max(peakWithoutCache, unreclaimable);
     }
 
-    /** Estimates the need at a peak since the last sample. At a limit, a peak replaces cache and memory.peak stays the same. */
+    /**
+     * Estimates the need at a peak since the last sample. At a limit, a peak replaces cache and memory.peak stays the same.
+     * A peak of less than ten seconds is missed if page cache fills its place at once.
+     */
     private void addPeak(MemoryUse use) {
         boolean wasAtLimit = use.limitHits > lastLimitHits;
         long reclaimed = Math.max(0, use.reclaimed - lastReclaimed);

@@ -19,6 +19,7 @@ public final class Waits {
         HIGH,
         /** In bytes. */
         RECLAIMED,
+        /** Even a single read of a file counts, if the kernel has just dropped that file from the cache. */
         REFAULTED,
         SWAPPED_IN
     }

@@ -19,7 +19,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the runtimes of containers, and measures the threads of the busy ones. It fills their {@link RuntimeState}. */
+/**
+ * Finds the runtimes of containers, and measures the threads of the busy ones. It fills their {@link RuntimeState}.
+ * A runtime that lives for less than a minute can be missed, because it may start and exit between two searches.
+ */
 public final class RuntimeWatcher {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 

@@ -52,6 +52,7 @@ final class CpuShortageReader {
 
     /**
      * Ends a step. Returns null if the node had enough CPU in it and in the step before, whose waits may end in this one.
+     * A shortage can be missed if many containers are throttled, because their throttled time is subtracted from the node's pressure.
      *
      * @param throttledMicros of all containers so far, summed over CPUs
      */

@@ -12,6 +12,8 @@ import io.kubepods.linux.cgroup.Value;
  *
  * <p>A streak gets its estimate when it ends. Until then, nothing shows how much work is waiting.
  *
+ * <p>The estimate is too high if another container uses up the pod's limit. With ticks of 10 s, it can be three times too low.
+ *
  * <h2>An example</h2>
  *
  * A container may run for 20 ms in each period of 100 ms. It uses about 10 ms a second, until one single request needs 90 ms of CPU time:

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * The time in which a container wanted to run but its own quota or an ancestor's prevented it. Since Linux 6.6 the kernel reports it
  * in cpu.stat.local. On older kernels it is estimated: it grows by the throttled time of the container or of its pod, whichever is
  * larger. The two are not added, because both count the same wait. The value never falls.
+ *
+ * <p>Newer kernels record only a part of the wait in each of two cgroups with equal quotas. One thread that spins for 20 s with a quota of 20 ms
+ * is stopped for 16.0 s. Linux 6.12 counts 13.7 s for the container, 14.1 s for the pod, and 15.8 s in cpu.stat.local.
+ * Linux 6.1 counts 15.7 s for both cgroups.
  */
 public final class StalledTime {
     private final Counter local = new Counter();

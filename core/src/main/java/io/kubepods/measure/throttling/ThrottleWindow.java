@@ -13,6 +13,8 @@ import java.time.Duration;
  * than the window is long.
  *
  * <p>Takes no memory until the first period is counted.
+ *
+ * <p>The counters are those of CFS bandwidth control. Schedulers of sched_ext were not tried.
  */
 public final class ThrottleWindow {
     public static final Duration LENGTH = Duration.ofSeconds(60);
@@ -253,6 +255,7 @@ public final class ThrottleWindow {
      * The average wait of a throttled period in microseconds, summed over CPUs; NaN if there was none. The kernel adds the time when the
      * cgroup runs again, which may be in a later tick. If the cgroup runs again before the period ends, the kernel adds the time but
      * does not count the period; with more than 10 % of such time the result is NaN.
+     * The result can be up to twice the real wait if the container's and the pod's quota stop it in different periods.
      */
     public double waitMicros() {
         return sumStops == 0 || sumUncounted > MAX_UNCOUNTED * sumMicros
