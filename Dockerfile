@@ -5,7 +5,11 @@ FROM --platform=$BUILDPLATFORM docker.io/library/eclipse-temurin:25-jdk AS build
 WORKDIR /src
 COPY . .
 ARG COMMIT
-RUN ./mvnw --batch-mode --no-transfer-progress --quiet -Pquick package ${COMMIT:+"-Dgit.commit.id.abbrev=$COMMIT"}
+# The URL of a mirror of Maven Central. Maven itself then comes from there too.
+ARG MAVEN_MIRROR
+RUN --mount=type=cache,target=/root/.m2,sharing=locked \
+    MVNW_REPOURL=${MAVEN_MIRROR%/} ./mvnw --batch-mode --no-transfer-progress --quiet -Pquick package \
+      ${MAVEN_MIRROR:+--settings=deploy/image/mirror.xml} ${COMMIT:+"-Dgit.commit.id.abbrev=$COMMIT"}
 
 FROM docker.io/library/eclipse-temurin:25-jdk AS runtime
 # What jdeps finds, less java.desktop, java.sql and jdk.jfr, which libraries use only where they are there.

@@ -7,11 +7,11 @@ recommended: false
 #   full      root in a privileged container, which /dev/kmsg needs, for the name of an OOM-killed process
 level: full
 
-# agent/METRICS.md says what each profile contains.
+# docs/metrics.md says what each profile contains.
 metrics:
   # full       all series
   # lean       those of the supplied dashboards and rules, about a third
-  # alerts     those of the supplied alerts
+  # alerts     those of the classic alerts
   # essential  throttling, working set, OOM kills and problems, about ten series for each pod
   # verdicts   only the open alerts and the agent's health. It needs prometheusRule.alerts=workloads or portable
   # Recommended: lean.
@@ -179,7 +179,7 @@ serviceAccount:
   # Annotations of the new ServiceAccount.
   annotations: {}
 
-# For users of `kubectl kubepods`. agent/PLUGIN.md says what they can see.
+# For users of `kubectl kubepods`. docs/plugin.md says what they can see.
 plugin:
   # Create their roles, and with web.kubernetesAuth the ServiceAccount whose tokens the plugin sends. Needs rbac.create.
   rbac: true
@@ -191,7 +191,7 @@ plugin:
   # A role for it allows every GET request, not only queries. So they get one only for the usual Services of Prometheus and Thanos Query, where
   # a GET changes nothing.
   prometheus: ""
-  # Give them that role for any other Service too. On VictoriaMetrics, a GET can write series and delete data; see agent/PLUGIN.md.
+  # Give them that role for any other Service too. On VictoriaMetrics, a GET can write series and delete data; see docs/plugin.md.
   prometheusAllowEveryGet: false
 
 # For the Prometheus Operator.

@@ -328,8 +328,7 @@ spec:
             "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
             | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
             }} --since 1d'
-          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
-            $labels.problem }}
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
             }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}{{ if eq $labels.problem
@@ -389,8 +388,7 @@ spec:
             }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
             "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since
             1d'
-          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
-            $labels.problem }}
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
             }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps running out
@@ -494,8 +492,7 @@ spec:
             kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain
             {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
             "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
-          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
-            $labels.problem }}
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
             }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps restarting
@@ -543,7 +540,7 @@ spec:
             eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
             "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
             }} -n {{ $labels.namespace }}'
-          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
           summary: A CPU limit keeps delaying the work of {{ if eq $labels.workload "*"
             }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
             }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}.
@@ -594,8 +591,7 @@ spec:
             "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
             | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
             }}'
-          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
-            $labels.problem }}
+          runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
             }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps waiting for

@@ -15,7 +15,7 @@ groups:
         {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 
   - alert: KubepodsOomLoop
     expr: last_over_time(kubepods_alert{alert="oom_loop", exported_namespace=""}[5m])
@@ -27,7 +27,7 @@ groups:
         {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
 
   - alert: KubepodsNodeOomVictim
     expr: last_over_time(kubepods_alert{alert="node_oom_victim", exported_namespace=""}[5m])
@@ -71,7 +71,7 @@ groups:
         It was terminated {{ $value }} times, probably because {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
 
   - alert: KubepodsThrottledTooLong
     expr: last_over_time(kubepods_alert{alert="throttled", exported_namespace=""}[5m])
@@ -84,7 +84,7 @@ groups:
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         If no client waits, you can accept the delay instead.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 
   - alert: KubepodsCpuContention
     expr: last_over_time(kubepods_alert{alert="cpu_contention", exported_namespace=""}[5m])
@@ -95,7 +95,7 @@ groups:
         {{ if eq $labels.problem "cpu_stolen" }}The hypervisor takes them away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}
         {{- with $labels.recommended }} The agent recommends {{ $labels.setting }}: {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
 
   - alert: KubepodsReclaiming
     expr: last_over_time(kubepods_alert{alert="reclaiming", exported_namespace=""}[5m])

@@ -13,7 +13,7 @@ tests:
       exp_annotations:
         summary: Container c of shop/p keeps running out of memory.
         description: "It was killed 4 times at a memory limit of 256Mi (container_limit). Its memory grows steadily, so look for a leak. A higher limit only gains time. The agent recommends limits.memory: 368Mi. Run: kubectl kubepods explain p -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
   - {alertname: KubepodsOomLoop, eval_time: 6m}
 - interval: 1m
   input_series:
@@ -26,7 +26,7 @@ tests:
       exp_annotations:
         summary: Pod shop/p probably ran out of memory.
         description: "The agent does not know which limit was hit. Run: kubectl kubepods explain p -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#killed
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
   - {alertname: KubepodsOom, eval_time: 6m}
 - interval: 1m
   input_series:
@@ -39,7 +39,7 @@ tests:
       exp_annotations:
         summary: A CPU limit keeps delaying the work of shop/p.
         description: "Container c waits for a CPU limit of 200m, up to about 1.2s at a time. The agent recommends limits.cpu: 1. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain p -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled_in_bursts
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
   - {alertname: KubepodsThrottledTooLong, eval_time: 6m}
 - interval: 1m
   input_series:

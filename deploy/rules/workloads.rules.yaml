@@ -54,7 +54,7 @@ groups:
         {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.
         {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 
   - alert: KubepodsOomLoop
     expr: |
@@ -100,7 +100,7 @@ groups:
         {{- if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}Mi, and the memory request with it.
         {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
 
   - alert: KubepodsPodEvicted
     expr: |
@@ -179,7 +179,7 @@ groups:
         {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m.
         {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
 
   - alert: KubepodsThrottledTooLong
     expr: |
@@ -227,7 +227,7 @@ groups:
         {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         If no client waits, you can accept the delay instead.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 
   - alert: KubepodsCpuContention
     expr: |
@@ -249,7 +249,7 @@ groups:
         {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m, and a lower limit with it.
         {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
 
   - alert: KubepodsReclaiming
     expr: |

@@ -15,7 +15,7 @@ tests:
       exp_annotations:
         summary: "CronJob shop/report ran out of memory."
         description: "The kernel killed a process at a memory limit of 1Gi (container_limit). Its memory grows steadily, so look for a leak. A higher limit only gains time. Raise limits.memory to 2048Mi, and the memory request with it. Run: kubectl kubepods explain CronJob/report -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
   - {alertname: KubepodsOom, eval_time: 31m}
 # Only the newest limit has an alert.
 - interval: 1m
@@ -34,7 +34,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 200Mi (container_limit). Raise limits.memory to 400Mi, and the memory request with it. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
   - {alertname: KubepodsMemoryNearLimit, eval_time: 10m}
 # The warning ends with the loop.
 - interval: 1m
@@ -51,7 +51,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web keeps running out of memory."
         description: "It was killed at least three times at a memory limit of 96Mi (container_limit). Raise limits.memory to 200Mi, and the memory request with it. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
   - {alertname: KubepodsOom, eval_time: 6m}
 - interval: 1m
   input_series:
@@ -65,7 +65,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for a CPU limit of 200m, up to about 0.62 s at a time. Raise limits.cpu to 800m. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="throttled", setting="spec.resources.limits.cpu", limit="500m", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0 stale'}
@@ -78,7 +78,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for the pod's CPU limit of 500m all the time. Raise spec.resources.limits.cpu to 1000m. The command shows if the containers' own limits must rise too. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="throttled", setting="limits.cpu", limit="5", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0 stale'}
@@ -91,7 +91,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for a CPU limit of 5. The node cannot spare more CPU, so add replicas instead of raising the limit. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="memory_grows", problem="memory_grows", setting="limits.memory", limit="128Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '5400 stale'}
@@ -132,7 +132,7 @@ tests:
       exp_annotations:
         summary: "Pod shop/p probably ran out of memory."
         description: "The agent does not know which limit was hit. Run: kubectl kubepods explain Pod/p -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#killed
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
   - {alertname: KubepodsOom, eval_time: 31m}
 - interval: 1m
   input_series:
@@ -146,7 +146,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Service shop/web;`id`."
         description: "Container c waits for a CPU limit of 200m, up to about 1.20 s at a time. If no client waits, you can accept the delay instead. Run: kubectl kubepods explain webid -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#throttled
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
   - {alertname: KubepodsThrottledTooLong, eval_time: 31m}
 - interval: 1m
   input_series:

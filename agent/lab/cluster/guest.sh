@@ -9,6 +9,7 @@
 #   delayed        the alerts when the delay of lab/bursts has returned often enough
 #   dashboards     the files for Grafana's sidecar
 #   without-*      the API server's refusals of the agent's pod without the namespace's label, and without the quota
+#   installations  the agent's image after an installation from the packaged chart, and from a git URL with kustomize
 #   cause          the output of the command in the first alert's description
 set -eu
 share=$1 out=$1/out
@@ -113,3 +114,24 @@ KUBECONFIG=$oncall sh -c "$(grep -o 'kubectl kubepods explain .*' "$out/descript
 upgrade --set 'extraArgs={--web.telemetry-path=/version}'
 await has_new_agent
 try_tokens /version >"$out/moved"
+
+# Both installations run outside the checkout. The guest uses this machine's git.
+note_image() { await has_new_agent && api kubepods-exporter/pods | jq -r ".items[0].spec.containers[0].image | \"$1 \(.)\"" >>"$out/installations"; }
+uninstall() { helm -n kubepods-exporter uninstall kubepods-exporter >/dev/null && await has_no_agent && agent=; }
+version=$(sed -n 's/^appVersion: //p' deploy/chart/Chart.yaml)
+helm package deploy/chart --destination /run >/dev/null
+mkdir /run/remote /run/overlay
+cp -r --parents deploy/recommended dashboards/*.json dashboards/kustomization.yaml /run/remote
+cd /run
+uninstall
+helm install kubepods-exporter kubepods-exporter-*.tgz --namespace kubepods-exporter --set recommended=true,commonLabels.release=stack >/dev/null
+note_image package
+selected prometheusrules | jq -e '.groups[] | select(.name | contains("workloads"))' >/dev/null
+uninstall
+
+export GIT_EXEC_PATH=/host/usr/lib/git-core PATH=$PATH:/host/usr/lib/git-core
+git -C remote init --quiet --template= && git -C remote add . && git -C remote -c user.name=lab -c user.email=lab@example.com commit --quiet --message base
+echo "{resources: ['file:///run/remote//deploy/recommended?timeout=300'],
+  images: [{name: kubepods-exporter, newName: docker.io/library/kubepods-exporter, newTag: $version}]}" >overlay/kustomization.yaml
+kubectl apply --validate=false -k overlay >/dev/null
+note_image kustomize

@@ -30,7 +30,7 @@ export function faults() {
     const grid = panel.querySelector('[role=grid]');
     const found = error ? [`cannot be drawn: ${error.textContent}`] : grid ? faultsOfTable(grid, JSON.parse(panel.dataset.sentences)) : [];
     const title = panel.querySelector('h2');
-    if (title.scrollWidth > title.clientWidth) {
+    if (title.scrollWidth > title.clientWidth || isCut(title)) {
       found.push('cuts its title');
     }
     return found.map(fault => `${panel.dataset.panel}: ${fault}`);

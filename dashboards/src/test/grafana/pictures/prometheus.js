@@ -1,5 +1,5 @@
 // Runs queries as Grafana's data source for Prometheus does. That data source is not on npm without its server.
-import { renderLegendFormat, toDataFrame } from '@grafana/data';
+import { dateTime, rangeUtil, renderLegendFormat, toDataFrame } from '@grafana/data';
 
 const SCRAPE_SECONDS = 15;
 const MAX_POINTS = 900;
@@ -30,13 +30,13 @@ export class Prometheus {
   interpolate(text, step = SCRAPE_SECONDS) {
     const { from, to, variables } = this.view;
     const rate = Math.max(4 * SCRAPE_SECONDS, step + SCRAPE_SECONDS);
-    const all = { ...variables, __range: `${to - from}s`, __interval: `${step}s`, __rate_interval: `${rate}s` };
+    const all = { ...variables, __range: `${to - from}s`, __interval: `${step}s`, __interval_ms: 1000 * step, __rate_interval: `${rate}s` };
     return text.replace(/\$(\w+)/g, (unknown, name) => all[name] ?? unknown);
   }
 
-  step(minutes) {
-    const ofRange = Math.ceil((this.view.to - this.view.from) / MAX_POINTS / SCRAPE_SECONDS) * SCRAPE_SECONDS;
-    return Math.max(ofRange, minutes ? 60 * parseInt(minutes) : 0);
+  step(least = `${SCRAPE_SECONDS}s`) {
+    const range = { from: dateTime(1000 * this.view.from), to: dateTime(1000 * this.view.to) };
+    return rangeUtil.calculateInterval(range, MAX_POINTS, least).intervalMs / 1000;
   }
 
   async query(target, step) {

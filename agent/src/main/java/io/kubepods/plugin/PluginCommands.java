@@ -175,7 +175,7 @@ final class PluginCommands {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "List OOM kills, evictions and other abnormal ends.",
+            description = "List OOM kills, evictions and other abnormal terminations.",
             footerHeading = EXAMPLES,
             footer = {"  kubectl kubepods incidents -n shop", "  kubectl kubepods incidents -A --since 30m -o json"})
     int incidents(

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who makes the pods of a node wait for one resource, and who should act. Checks, pages and alerts all read this one answer.
  *
- * <p>A request protects a pod, and a limit slows one down. So only work that can wait is told to set a CPU limit. Otherwise the waiting pods raise
+ * <p>A request protects a pod, and a limit slows one down. So the agent recommends a CPU limit only for work that can wait. Otherwise the waiting pods raise
  * their requests.
  *
  * @param culprit null unless one suspect clearly leads, and can be told to change

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param steps the fix
  * @param fixedBy {@link #OWNER} or {@link #OPERATOR}
  * @param resource {@link #CPU} or {@link #MEMORY} if the container lacks it
- * @param chart the series of the container's history that shows the history: {@link #MEMORY} or {@link #THROTTLED}
+ * @param chart the series of the container's history that shows the problem: {@link #MEMORY} or {@link #THROTTLED}
  * @param time when the container or pod ended; null for a problem that lasts now
  * @param count the number of such ends that are known, of which this is the last; 1 for other problems
  * @param before the problems just before the end

@@ -16,7 +16,8 @@ final class AdviceTables {
                     step("leak", "Look for a leak first. "),
                     step("pod", "Check the pod's limit. "),
                     step("guaranteed", "Raise the request too. "),
-                    step("", ""));
+                    step("", ""))
+            .wrapped();
 
     private static final String LEAKS = "max_over_time(kubepods_container_problem{@, problem=\"memory_grows\"}[1d])";
 

@@ -49,12 +49,12 @@ final class AgentDashboard {
                     "kubepods_agent_pod_watch_up{@} == 0"),
             new Fault(
                     "failed_ticks",
-                    "Ticks fail",
+                    "Reads of the node fail",
                     "This is a bug. Please report it with the agent's log.",
                     "increase(kubepods_agent_tick_failures_total{@}[15m]) > 0"),
             new Fault(
                     "skipped_ticks",
-                    "Skips ticks",
+                    "Falls behind",
                     "Raise its CPU limit, or remove it.",
                     "rate(kubepods_agent_ticks_skipped_total{@}[15m]) > 0.01"),
             new Fault(
@@ -75,10 +75,12 @@ final class AgentDashboard {
                     Column.CLUSTER,
                     Column.NODE,
                     label("Problem", "problem", 200).mapped(Words.mapping(words(), "", Words::title)),
-                    Column.sentence("What to do", "fix").mapped(Words.mapping(words(), "", Words::fix)),
+                    Column.sentence("What to do", "fix")
+                            .mapped(Words.mapping(words(), "", Words::fix))
+                            .wrapped(),
                     value("Priority", Unit.NUMBER, Problems.copy(faults(), "fix")))
             .sorted(Table.Order.LOWEST_FIRST)
-            .size(21, 8)
+            .size(24, 8)
             .ifEmpty("No agent that answers has a known fault.");
 
     private static final Stat COUNT = Stat.of(
@@ -98,7 +100,7 @@ final class AgentDashboard {
             "CPU of an agent",
             Unit.MILLICORES,
             "It grows with the number of pods, with how fast they come and go, and with the number of scrapes.",
-            "rate(process_cpu_seconds_total{@}[$__rate_interval])" + OF_AGENTS);
+            Counters.rate("process_cpu_seconds_total{@}") + OF_AGENTS);
 
     private static final Graph MEMORY = ofHighest(
             "JVM memory of an agent",
@@ -108,19 +110,19 @@ final class AgentDashboard {
             "sum by (@node) (jvm_memory_used_bytes{@}" + OF_AGENTS + ")");
 
     private static final Graph TICKS = ofHighest(
-            "Duration of a tick",
+            "Time to read the node",
             Unit.SECONDS,
             "Each agent reads the node once a second, which should take a few hundredths of a second. If it takes almost a"
                     + " second, give the agent more CPU or a longer --sample.interval.",
-            "rate(kubepods_agent_scan_duration_seconds_sum{@}[$__rate_interval])"
-                    + " / rate(kubepods_agent_scan_duration_seconds_count{@}[$__rate_interval])");
+            Counters.rate("kubepods_agent_scan_duration_seconds_sum{@}") + " / "
+                    + Counters.rate("kubepods_agent_scan_duration_seconds_count{@}"));
 
     private static final Graph COLLECTION = ofHighest(
             "Garbage collection",
             Unit.SHARE,
             "Share of time in which garbage collection paused the JVM. Above 1 % the heap is too small: raise the chart's"
                     + " value heap, and the memory limit with it.",
-            "sum by (@node) (rate(jvm_gc_pause_seconds_sum{@}[$__rate_interval])" + OF_AGENTS + ")");
+            "sum by (@node) (" + Counters.rate("jvm_gc_pause_seconds_sum{@}") + OF_AGENTS + ")");
 
     private static final Table AGENTS = Table.highest(
             Rows.NODES,
@@ -129,7 +131,7 @@ final class AgentDashboard {
             "Without the kernel log, an agent cannot name the process that was OOM-killed: that needs `privileged: true`. To see"
                     + " the pods' processes, it needs hostPID. Containers that stay without a name belong to a pod that the API does not know. An agent at its limit of open"
                     + " files opens a file for every read: raise the limit.",
-            value("Longest tick", Unit.SECONDS, "kubepods_agent_scan_duration_seconds_max{@}"),
+            value("Longest read", Unit.SECONDS, "kubepods_agent_scan_duration_seconds_max{@}"),
             value("Kernel log", Unit.NUMBER, "kubepods_agent_kmsg_up{@}").yesOrNo(),
             value("Processes", Unit.NUMBER, "1 - kubepods_agent_hidden{@, by=\"pid_namespace\"}")
                     .yesOrNo(),
@@ -189,7 +191,7 @@ final class AgentDashboard {
             "now-3h",
             List.of(Variable.CLUSTER, Variable.NODES),
             List.of(),
-            List.of(ATTENTION, COUNT.size(3, 4), DOWN.size(3, 4), CPU, MEMORY),
+            List.of(ATTENTION, CPU.size(10, 8), MEMORY.size(10, 8), COUNT.size(4, 4), DOWN.size(4, 4)),
             List.of(
                     Row.of("What they see, and how fast", AGENTS, TICKS, COLLECTION),
                     Row.of("Errors", NODE_ERRORS, API_ERRORS),
@@ -226,6 +228,6 @@ final class AgentDashboard {
     }
 
     private static String increase(String labels, String counter) {
-        return "sum by (" + labels + ") (increase(kubepods_agent_" + counter + "_total{@}[$__rate_interval])) > 0";
+        return "sum by (" + labels + ") " + Counters.riseInBar("kubepods_agent_" + counter + "_total{@}") + " > 0";
     }
 }

@@ -29,43 +29,43 @@ final class AlertsByWorkload {
             unknown("Agent without alerts", WITHOUT_ALERTS),
             unknown("No data", "absent(kubepods_agent_build_info{@})"));
 
+    /** A row instead of an empty table, for which Grafana 12.4 shows a blank grid if it has two queries (grafana#118900). */
+    private static final String NONE = Table.withLabel("vector(-10)", "alert", "No alert is open.");
+
     /** A loop replaces the warning about its single kills. */
-    private static final String RANK = "topk(50, 30 * %s or (20 * %s unless on (%s) %s) or 20 * %s) or %s"
+    private static final String RANK = "topk(50, 30 * %s or (20 * %s unless on (%s) %s) or 20 * %s) or %s or on () %s"
             .formatted(
                     rows(CRITICAL, SHORT),
                     rows(WARNING, LONG),
                     ROW,
                     Table.withLabel(open("alert=\"oom_loop\"", SHORT), "alert", "oom"),
                     rowsOfNodes("alert=~\"" + WARNING_OF_NODE + "\"", SHORT),
-                    UNKNOWN);
+                    UNKNOWN,
+                    NONE);
 
     static final Table TABLE = Table.of(
-                    "Open alerts",
-                    "One row for each workload, container and alert, at most 50. Like its alert, a warning about a workload stays for 30 minutes after a fix."
-                            + " For NodeCpuContention and NodeMemoryStall, the workload is the one that makes others wait.",
-                    Problems.severity(RANK),
-                    Column.CLUSTER,
-                    Column.NAMESPACE,
-                    Column.WORKLOAD,
-                    Column.CONTAINER,
-                    Column.label("Alert", "alert", 200).mapped(names()),
-                    Column.value(
-                                    "Delay",
-                                    Unit.SECONDS,
-                                    "max by (" + ROW + ") (" + open("alert=\"throttled\"", LONG) + ")")
-                            .mapped(object("type", "value", "options", object("0", object("text", "at limit"))))
-                            .with("custom.width", 80),
-                    Column.label("Limit", "limit", 80),
-                    Column.sentence("Recommended", "advice")
-                            .mapped(
-                                    Column.replace("^\\+Inf .*$", "Add replicas. The node has no more CPU."),
-                                    Column.replace("^([1-9]\\d*) (\\S+) true .*$", "$1Mi for $2. Look for a leak."),
-                                    Column.replace("^([1-9]\\d*) (\\S+memory) .*$", "$1Mi for $2"),
-                                    Column.replace("^([1-9]\\d*) (\\S+cpu) .*$", "$1m for $2"),
-                                    Column.replace("^0 (\\S+) \\S* (.+)$", "$2 for $1"),
-                                    Column.replace("^0 .*$", "Run kubectl kubepods explain."),
-                                    Column.replace("^(.+)$", "Look at node $1.")))
-            .ifEmpty("No alert is open.");
+            "Open alerts",
+            "One row for each workload, container and alert, at most 50. Like its alert, a warning about a workload stays for 30 minutes after a fix."
+                    + " For NodeCpuContention and NodeMemoryStall, the workload is the one that makes others wait.",
+            Problems.severity(RANK),
+            Column.CLUSTER,
+            Column.NAMESPACE,
+            Column.WORKLOAD,
+            Column.CONTAINER,
+            Column.label("Alert", "alert", 165).mapped(names()),
+            Column.value("Delay", Unit.SECONDS, "max by (" + ROW + ") (" + open("alert=\"throttled\"", LONG) + ")")
+                    .mapped(object("type", "value", "options", object("0", object("text", "at limit"))))
+                    .with("custom.width", 70),
+            Column.label("Limit", "limit", 70),
+            Column.sentence("Recommended", "advice")
+                    .mapped(
+                            Column.replace("^\\+Inf .*$", "Add replicas. The node has no more CPU."),
+                            Column.replace("^([1-9]\\d*) (\\S+) true .*$", "$1Mi for $2. Look for a leak."),
+                            Column.replace("^([1-9]\\d*) (\\S+memory) .*$", "$1Mi for $2"),
+                            Column.replace("^([1-9]\\d*) (\\S+cpu) .*$", "$1m for $2"),
+                            Column.replace("^0 (\\S+) \\S* (.+)$", "$2 for $1"),
+                            Column.replace("^0 .*$", "Run kubectl kubepods explain."),
+                            Column.replace("^(.+)$", "Look at node $1.")));
 
     private AlertsByWorkload() {}
 

@@ -83,15 +83,12 @@ final class ClusterDashboard {
                     Rows.CONTAINERS,
                     "Throttled containers",
                     "Containers that were throttled in at least 5 % of the last minute's periods, or delayed by 100 ms."
-                            + " The delay is unknown for one that is always at its limit. A high share alone does no harm. Open alerts has the limits to raise.",
+                            + " Peak ratio is that of the worst second. The delay is unknown for one that is always at its limit. A high share alone does no harm. Open alerts has the limits to raise.",
                     value("Throttled", Unit.SHARE, THROTTLED),
                     value("Delay", Unit.SECONDS, DELAY),
                     value("By pod's limit", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_by_pod{@} > 0"),
-                    value("Worst second", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_max{@} >= " + THROTTLED),
-                    value(
-                            "Used",
-                            Unit.MILLICORES,
-                            "rate(kubepods_container_cpu_usage_seconds_total{@}[$__rate_interval])"),
+                    value("Peak ratio", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_max{@} >= " + THROTTLED),
+                    value("Used", Unit.MILLICORES, "rate(kubepods_container_cpu_usage_seconds_total{@}[3m])"),
                     value("Limit", Unit.MILLICORES, "kubepods_container_cpu_effective_limit_cores{@}"))
             .top(
                     Rows.CONTAINERS,
@@ -136,8 +133,10 @@ final class ClusterDashboard {
                     + " the node is busy with reclaim: see its dashboard.",
             line(
                     "{{instance}}",
-                    "topk(10, sum by (@node) (rate(kubepods_slice_pressure_waiting_seconds_total{@,"
-                            + " slice=\"kubepods\", resource=\"memory\"}[$__rate_interval])))"));
+                    "topk(10, sum by (@node) "
+                            + Counters.rate(
+                                    "kubepods_slice_pressure_waiting_seconds_total{@, slice=\"kubepods\", resource=\"memory\"}")
+                            + ")"));
 
     private static final Graph THROTTLED_TIME = Graph.of(
                     "Throttled time by namespace",
@@ -169,11 +168,12 @@ final class ClusterDashboard {
                             NEAR_EVICTION.size(6, 3),
                             NODE_COUNT.size(6, 3),
                             Problems.EVERY_PROBLEM.size(24, 12)),
+                    Row.of("Top ten workloads of the time range", TopWorkloads.THROTTLED, TopWorkloads.OOM_KILLED),
                     Row.of(
-                            "OOMs and other ends",
+                            "OOMs and other terminations",
                             EndPanels.terminations("@container", CLUSTER, NAMESPACE, POD, CONTAINER),
                             OOMS,
-                            EndPanels.oomBars(Ooms.RECORDED.barsOfPods()).size(24, 6),
+                            EndPanels.oomBars(OomBars.ofPods(Ooms.RECORDED)).size(24, 6),
                             EVICTIONS),
                     Row.of("CPU", MOST_THROTTLED, THROTTLED_TIME.size(24, 7)),
                     Row.of("Memory", NEAR_LIMIT, WAITING.size(24, 7)),

@@ -20,16 +20,16 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
     private static final String CHOICES = "${datasource:queryparam}&${cluster:queryparam}&${__url_time_range}";
 
     /** Shown only if the series have this label. */
-    static final Column CLUSTER = label("Cluster", "cluster", 110);
+    static final Column CLUSTER = label("Cluster", "cluster", 95);
 
-    static final Column NAMESPACE = label("Namespace", "namespace", 140);
+    static final Column NAMESPACE = label("Namespace", "namespace", 130);
     static final Column KIND = label("Kind", "workload_kind", 110);
-    static final Column WORKLOAD = label("Workload", "workload", 300)
+    static final Column WORKLOAD = label("Workload", "workload", 240)
             .link(
                     "All replicas",
                     "/d/kubepods-pod?" + CHOICES
                             + "&var-namespace=${__data.fields.namespace}&var-workload=${__value.raw:percentencode}&var-pod=$__all");
-    static final Column CONTAINER = label("Container", "container", 160);
+    static final Column CONTAINER = label("Container", "container", 130);
     static final Column POD = label("Pod", "pod", NAME)
             .link(
                     "The pod's dashboard",
@@ -45,7 +45,7 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
 
     /** A label that takes the rest of the table's width. */
     static Column sentence(String title, String label) {
-        return new Column(title, label, null, object("custom.minWidth", 250, "noValue", NONE));
+        return new Column(title, label, null, object("custom.minWidth", 180, "noValue", NONE));
     }
 
     static Column value(String title, Unit unit, String expression) {

@@ -5,7 +5,7 @@ import static io.kubepods.dashboards.Column.value;
 
 import java.util.stream.Stream;
 
-/** Panels about OOMs and other ends, which several dashboards share. */
+/** Panels about OOMs and other terminations, which several dashboards share. */
 final class EndPanels {
     static final String CAUSES =
             "container_limit: raise the container's limit or fix its leak. inner_limit: raise the limit"
@@ -39,13 +39,13 @@ final class EndPanels {
                 label("Cause", "cause", 110),
                 label("Was throttled", "throttled", 120).yesOrNo());
         return Table.of(
-                        "Abnormal ends, newest first",
-                        "The last end of each container, by cause. If it was throttled, the CPU limit may have made a probe fail."
+                        "Abnormal terminations, newest first",
+                        "The last termination of each container, by cause. If it was throttled, the CPU limit may have made a probe fail."
                                 + " `kubectl kubepods explain POD -n NAMESPACE` shows the evidence.",
                         Stream.of(Stream.of(names), Stream.of(ago), why)
                                 .flatMap(columns -> columns)
                                 .toArray(Column[]::new))
                 .sorted(Table.Order.LOWEST_FIRST)
-                .ifEmpty("No container ended abnormally in this time range.");
+                .ifEmpty("No container terminated abnormally in this time range.");
     }
 }

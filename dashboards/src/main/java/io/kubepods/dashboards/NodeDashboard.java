@@ -12,7 +12,7 @@ import java.util.List;
 final class NodeDashboard {
     private static final String UNTIL_EVICTION =
             "min(kubepods_node_memory_until_eviction_bytes{@} or kubepods_node_memory_available_bytes{@})";
-    private static final String POD_CPU = "rate(kubepods_pod_cpu_usage_seconds_total{@}[$__rate_interval])";
+    private static final String POD_CPU = Counters.rate("kubepods_pod_cpu_usage_seconds_total{@}");
 
     private static final Stat MEMORY_LEFT = Stat.of(
                     "Left until eviction",
@@ -31,7 +31,7 @@ final class NodeDashboard {
             .warnFrom(1);
 
     private static final Stat OOM_KILLS = Stat.of(
-                    "OOM-killed processes",
+                    "Killed processes",
                     Unit.COUNT,
                     "Processes that the kernel killed on this machine in the selected time range, inside and outside pods. If"
                             + " no pod had an OOM, the system has too little memory: raise the kubelet's systemReserved.",
@@ -88,7 +88,7 @@ final class NodeDashboard {
             value(
                     "Waiting",
                     Unit.SHARE,
-                    "rate(kubepods_pod_pressure_waiting_seconds_total{@, resource=\"cpu\"}[$__rate_interval])"));
+                    Counters.rate("kubepods_pod_pressure_waiting_seconds_total{@, resource=\"cpu\"}")));
 
     private static final Graph WAITING = Graph.of(
             "Pods waiting",
@@ -97,7 +97,7 @@ final class NodeDashboard {
                     + " means reclaim. io together with memory is often page cache that is reclaimed and read again.",
             line(
                     "{{resource}}",
-                    "rate(kubepods_slice_pressure_waiting_seconds_total{@, slice=\"kubepods\"}[$__rate_interval])"));
+                    Counters.rate("kubepods_slice_pressure_waiting_seconds_total{@, slice=\"kubepods\"}")));
 
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-node",
@@ -107,19 +107,19 @@ final class NodeDashboard {
             List.of(Variable.CLUSTER, Variable.NODES.oneOf()),
             List.of(),
             List.of(
-                    Problems.WORST_OF_EACH_POD.size(21, 9),
-                    Problems.COUNT.size(3, 3),
-                    MEMORY_LEFT.size(3, 3),
-                    OOM_COUNT.size(3, 3),
-                    MEMORY,
-                    CPU),
+                    Problems.WORST_OF_EACH_POD.size(24, 11),
+                    MEMORY.size(10, 9),
+                    CPU.size(10, 9),
+                    Problems.COUNT,
+                    MEMORY_LEFT,
+                    OOM_COUNT),
             List.of(
                     Row.of("Who is evicted or killed first", EVICTION_ORDER, KILL_ORDER),
                     Row.of("Who uses the CPUs", PODS_BY_CPU),
                     Row.of(
                             "Waiting and OOMs",
                             WAITING.size(10, 8),
-                            EndPanels.oomBars(Ooms.barsOfNodes()).size(10, 8),
+                            EndPanels.oomBars(OomBars.ofNodes()).size(10, 8),
                             OOM_KILLS.size(4, 8))));
 
     private NodeDashboard() {}

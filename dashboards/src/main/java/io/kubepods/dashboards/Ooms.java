@@ -13,9 +13,8 @@ enum Ooms {
             "namespace_pod_container:kubepods_oom_incidents:nonzero",
             "namespace_pod:kubepods_unattributed_oom_incidents:nonzero");
 
-    private static final String OF_NODES = "kubepods_slice_oom_incidents_total{@, slice=\"kubepods\"}";
+    static final String OF_NODES = "kubepods_slice_oom_incidents_total{@, slice=\"kubepods\"}";
     private static final String TIMES_OF_NODES = "kubepods_slice_oom_last_timestamp_seconds{@, slice=\"kubepods\"}";
-    private static final String BAR = "$__rate_interval";
 
     private final String ofContainers;
     private final String ofPods;
@@ -37,25 +36,9 @@ enum Ooms {
     }
 
     /** @param query takes a counter and its timestamps: those of containers, and those of pods */
-    private String both(BinaryOperator<String> query) {
+    String both(BinaryOperator<String> query) {
         return "(" + query.apply(ofContainers, "kubepods_container_oom_last_timestamp_seconds{@}") + " or "
                 + query.apply(ofPods, "kubepods_pod_unattributed_oom_last_timestamp_seconds{@}") + ")";
-    }
-
-    /** For each bar of a graph. */
-    String barsOfPods() {
-        return "(" + inPods(BAR) + ")"
-                + unlessInLastBar("kubepods_container_oom_last_timestamp_seconds{@}", "@container")
-                + unlessInLastBar("kubepods_pod_unattributed_oom_last_timestamp_seconds{@}", "@container");
-    }
-
-    static String barsOfNodes() {
-        return inNodes(BAR) + SCRAPED.unlessInLastBar(TIMES_OF_NODES, "@node");
-    }
-
-    /** The ranges of two bars overlap by a scrape, so a single OOM could be in both. */
-    private String unlessInLastBar(String times, String labels) {
-        return " unless on (" + labels + ", cause) " + joined(times) + " == " + joined(times) + " offset $__interval";
     }
 
     static String inNodes(String range) {
@@ -77,10 +60,13 @@ enum Ooms {
     }
 
     private String newTimes(String times, String range) {
-        // VictoriaMetrics counts the first sample of a series as a change.
-        String changes = "changes(" + times + "[" + range + "]) * (" + over("max", joined(times), range) + " > bool "
+        return changes(times, range) + " + (" + over("min", joined(times), range) + " > bool " + start(range) + ")";
+    }
+
+    /** VictoriaMetrics counts the first sample of a series as a change. */
+    String changes(String times, String range) {
+        return "changes(" + times + "[" + range + "]) * (" + over("max", joined(times), range) + " > bool "
                 + over("min", joined(times), range) + ")";
-        return changes + " + (" + over("min", joined(times), range) + " > bool " + start(range) + ")";
     }
 
     private static String higher(String counted, String newTimes, String labels) {
@@ -92,7 +78,7 @@ enum Ooms {
      * For a selector that is joined with another one, which already selects the namespaces. Each copy of a long list of namespaces counts
      * against VictoriaMetrics' limit of 16 KiB for a query.
      */
-    private String joined(String selector) {
+    String joined(String selector) {
         return this == RECORDED ? selector.replace("{@}", "{cluster=~\"$cluster\"}") : selector;
     }
 
@@ -101,7 +87,7 @@ enum Ooms {
         return over("last", counter, range) + " - " + over("min", counter, range);
     }
 
-    private static String over(String function, String selector, String range) {
+    static String over(String function, String selector, String range) {
         return function + "_over_time(" + selector + "[" + range + "])";
     }
 

@@ -33,7 +33,7 @@ final class PodDashboard {
             Unit.MILLICORES,
             "The CPU use of each container. The area is the share of throttled periods, on the right axis. A container can be"
                     + " throttled although its average use is far below the limit: then the work comes in bursts.",
-            line("{{container}}", highest("rate(kubepods_container_cpu_usage_seconds_total{@}[$__rate_interval])")),
+            line("{{container}}", highest(Counters.rate("kubepods_container_cpu_usage_seconds_total{@}"))),
             limit("{{container}} limit", highest("kubepods_container_cpu_limit_cores{@}")),
             limit("pod's limit", ownLimitOfPod("cpu_limit_cores")),
             request("pod's request", "max(kubepods_pod_cpu_request_cores{@} > 0)"),
@@ -70,7 +70,7 @@ final class PodDashboard {
                     + " use needs a higher request, not a higher limit. io together with memory is page cache that is read again.",
             line(
                     "{{resource}}",
-                    "max by (resource) (rate(kubepods_pod_pressure_waiting_seconds_total{@}[$__rate_interval]))"),
+                    "max by (resource) " + Counters.rate("kubepods_pod_pressure_waiting_seconds_total{@}")),
             line("CPUs used by others", "max(kubepods_container_cpu_contention_ratio{@})"));
 
     private static final Graph MEMORY_BY_TYPE = Graph.of(
@@ -125,7 +125,7 @@ final class PodDashboard {
                     "Selected pods",
                     "To compare replicas, select their workload and All pods. The graphs then show the highest value of any replica.",
                     value("Working set", Unit.MEBIBYTES, "kubepods_pod_memory_working_set_bytes{@}"),
-                    value("CPU", Unit.MILLICORES, "rate(kubepods_pod_cpu_usage_seconds_total{@}[$__rate_interval])"),
+                    value("CPU", Unit.MILLICORES, Counters.rate("kubepods_pod_cpu_usage_seconds_total{@}")),
                     value("Throttled", Unit.SHARE, "kubepods_container_cpu_throttle_ratio{@}"),
                     value("Delay", Unit.SECONDS, "kubepods_container_cpu_throttle_delay_seconds{@}"),
                     value("Problems", Unit.COUNT, "count by (@pod) (" + Problems.ALL + ")"),
@@ -165,10 +165,10 @@ final class PodDashboard {
             List.of(
                     Row.of("Replicas", REPLICAS),
                     Row.of(
-                            "OOMs and other ends",
+                            "OOMs and other terminations",
                             EndPanels.terminations("container", Column.CONTAINER)
                                     .size(12, 7),
-                            EndPanels.oomBars(Ooms.SCRAPED.barsOfPods()).size(12, 7)),
+                            EndPanels.oomBars(OomBars.ofPods(Ooms.SCRAPED)).size(12, 7)),
                     Row.of("Throttling and waiting", THROTTLED, WAITING),
                     Row.of("Inside the memory", MEMORY_BY_TYPE, RECLAIM),
                     Row.of("Containers, their node and their threads", CONTAINERS, THREADS.size(24, 6))));

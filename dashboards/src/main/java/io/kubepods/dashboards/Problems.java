@@ -60,7 +60,7 @@ final class Problems {
     static final String NONE = "No problem found in what the agents check.";
 
     /** A newer agent may have ids that this dashboard does not know. */
-    static final Column PROBLEM = Column.label("Problem", "kind", 230)
+    static final Column PROBLEM = Column.label("Problem", "kind", 220)
             .mapped(
                     Words.mapping(WORDS, "/", Words::title),
                     Words.mapping(Words.ofPods(), "/true", words -> words.title() + " (suspected)"),
@@ -72,7 +72,7 @@ final class Problems {
     static final Stat COUNT = Stat.of(
                     "Pods affected",
                     Unit.COUNT,
-                    "Pods that have a problem now, or ended abnormally in the last hour. Unknown if no agent exports problems.",
+                    "Pods that have a problem now, or terminated abnormally in the last hour. Unknown if no agent exports problems.",
                     "count(group by (@pod) (" + ALL + ")) or 0 * count(" + DIAGNOSING_NODES + ")")
             .warnFrom(1);
 
@@ -88,7 +88,7 @@ final class Problems {
                     Column.NAMESPACE,
                     Column.POD,
                     PROBLEM,
-                    FIRST_STEP)
+                    FIRST_STEP.wrapped())
             .ifEmpty(NONE);
 
     static final Table EVERY_PROBLEM = Table.of(
@@ -167,8 +167,9 @@ final class Problems {
                         level(30, "critical", "red"),
                         level(20, "warning", "orange"),
                         level(10, "info", "blue"),
-                        level(0, "over", "text"))
-                .with("custom.width", 90)
+                        level(0, "over", "text"),
+                        level(-10, "none", "text"))
+                .with("custom.width", 80)
                 .with("custom.align", "left")
                 .with("custom.cellOptions", object("type", "color-text"));
     }

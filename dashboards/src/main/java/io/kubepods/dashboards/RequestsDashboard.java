@@ -29,16 +29,16 @@ final class RequestsDashboard {
             + "kubepods_container_oom_last_timestamp_seconds{@, cause=~\"container_limit|pod_limit\"})");
 
     private static final Stat FINDING_COUNT = Stat.of(
-                    "Findings",
+                    "Setup problems",
                     Unit.COUNT,
-                    "Problems of specs, or of how they were applied. The row of findings and drift lists them.",
+                    "Costly mistakes in a spec or in a node's setup. A row below lists them.",
                     "count(kubepods_container_finding{@})" + OR_NONE)
             .warnFrom(1);
 
     private static final Stat DRIFT_COUNT = Stat.of(
                     "Drift",
                     Unit.COUNT,
-                    "Kernel files of containers that do not match the spec. The row of findings and drift lists them.",
+                    "Kernel files of containers that do not match the spec. A row below lists them.",
                     "sum(kubepods_container_drift{@})" + OR_NONE)
             .warnFrom(1);
 
@@ -51,7 +51,7 @@ final class RequestsDashboard {
             .warnFrom(1);
 
     private static final Stat UNLIMITED = Stat.of(
-            "Without a memory limit",
+            "No memory limit",
             Unit.COUNT,
             "Containers that can use all of the node's memory. If one of them leaks, other pods are evicted or killed too. Set"
                     + " a limit.",
@@ -64,7 +64,7 @@ final class RequestsDashboard {
                     "Memory limits that were reached: look for a leak, or raise them",
                     "Containers whose working set reached 90 % of the limit in the time range, or that have had an OOM at their"
                             + " own or their pod's limit. The pod's dashboard shows a leak." + VALUES,
-                    value("Most of limit", Unit.SHARE, OF_LIMIT),
+                    value("Peak / limit", Unit.SHARE, OF_LIMIT),
                     value("Limit", Unit.MEBIBYTES, "kubepods_container_memory_limit_bytes{@}"),
                     value("Time since OOM", Unit.AGE, SINCE_OOM))
             .top(Rows.CONTAINERS, "1 + 0 * " + SINCE_OOM + " or " + OF_LIMIT + " >= 0.9")
@@ -75,10 +75,10 @@ final class RequestsDashboard {
                     Rows.CONTAINERS,
                     ">= 0.25",
                     "CPU limits that throttle: raise them, or remove them",
-                    "Containers whose own limit throttled at least 25 % of the periods in the worst second of five minutes (95 %"
+                    "Containers whose peak throttle ratio is at least 25 %. That is the ratio in the worst second of five minutes (95 %"
                             + " quantile). If the highest use is far below the limit, the work comes in bursts."
                             + VALUES,
-                    value("Worst seconds", Unit.SHARE, usual(WORST_SECOND)),
+                    value("Peak ratio", Unit.SHARE, usual(WORST_SECOND)),
                     value("Limit", Unit.MILLICORES, "kubepods_container_cpu_limit_cores{@}"),
                     value("Highest use", Unit.MILLICORES, most(CPU)))
             .size(24, 7)
@@ -123,16 +123,16 @@ final class RequestsDashboard {
             request("requests", "sum(namespace:kubepods_cpu_request_cores:sum{@})"));
 
     private static final Table FINDINGS = Table.of(
-                    "Findings by container",
-                    "Problems of specs, or of how they were applied. Click a finding to read what to change.",
+                    "Setup problems by container",
+                    "Costly mistakes in a spec or in a node's setup. Click one to read what to change.",
                     CLUSTER,
                     NAMESPACE,
                     POD,
                     CONTAINER,
-                    label("Finding", "finding", 290).link("The manual", Problems.MANUAL + "#${__value.raw}"),
+                    label("Problem", "finding", 290).link("The manual", Problems.MANUAL + "#${__value.raw}"),
                     Column.hidden("Found", "max by (@container, finding) (kubepods_container_finding{@})"))
             .sorted(Table.Order.BY_NAME)
-            .ifEmpty("No findings.");
+            .ifEmpty("None found.");
 
     private static final Table DRIFT = Table.of(
                     "Kernel files that do not match the spec",
@@ -165,12 +165,12 @@ final class RequestsDashboard {
                     DRIFT_COUNT,
                     WRONG_QOS,
                     UNLIMITED,
-                    RulesNotice.of("The tables and graphs about use need the rules. Findings and drift do not."),
+                    RulesNotice.of("The tables and graphs about use need the rules. Setup problems and drift do not."),
                     MEMORY_LIMITS,
                     CPU_LIMITS),
             List.of(
                     Row.of("Requests and use", ALL_MEMORY, ALL_CPU, ABOVE_REQUEST, UNUSED_CPU),
-                    Row.of("Findings and drift", FINDINGS, DRIFT)));
+                    Row.of("Setup problems and drift", FINDINGS, DRIFT)));
 
     private RequestsDashboard() {}
 

@@ -35,11 +35,12 @@ final class WorkloadsDashboard {
                     Variable.namespacesOf("workload_container:kubepods_recommendation_observed:group")),
             List.of(),
             List.of(
-                    lowLimitCount("memory", "may be killed", NeedQueries.MEMORY),
+                    lowLimitCount("memory", "may be killed", NeedQueries.MEMORY).size(5, 3),
                     lowLimitCount("CPU", "are slowed down", NeedQueries.CPU),
                     toFree("Memory", Unit.BYTES, NeedQueries.MEMORY),
                     toFree("CPU", Unit.CORES, NeedQueries.CPU),
-                    RulesNotice.of("All panels of this dashboard need the rules."),
+                    RulesNotice.of("All panels of this dashboard need the rules.")
+                            .size(7, 3),
                     AdviceTables.lowLimits("memory", Unit.MEBIBYTES, NeedQueries.MEMORY)
                             .size(24, 8),
                     AdviceTables.lowLimits("CPU", Unit.MILLICORES, NeedQueries.CPU)

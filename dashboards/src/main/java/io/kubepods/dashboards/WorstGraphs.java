@@ -4,13 +4,15 @@ package io.kubepods.dashboards;
 final class WorstGraphs {
     private static final String POD = "{{namespace}}/{{pod}}";
 
+    /** The ratio of each throttled container: by its pod's limit, or else by its own. */
+    static final String THROTTLED =
+            "kubepods_container_cpu_throttle_ratio_by_pod{@} > 0 or kubepods_container_cpu_throttle_ratio{@} > 0";
+
     static final Graph RATIO = Graph.of(
                     "Throttle ratio",
                     Unit.SHARE,
                     "The five pods with the highest share of throttled periods. A high ratio is harmless if the delay is short. Near 100 %, the pod is always at its limit, and its delay is unknown.",
-                    worst(
-                            POD,
-                            "kubepods_container_cpu_throttle_ratio_by_pod{@} > 0 or kubepods_container_cpu_throttle_ratio{@} > 0"))
+                    worst(POD, THROTTLED))
             .ifEmpty("No throttling is reported.");
 
     static final Graph DELAY = Graph.of(
@@ -30,8 +32,8 @@ final class WorstGraphs {
     static final Graph OOM_KILLS = Graph.of(
                     "OOM kills",
                     Unit.COUNT,
-                    "The five pods with the most OOM kills. Processes that were killed together count once. The table of alerts has the limit.",
-                    Graph.line(POD, "topk(5, sum by (@pod) (" + Ooms.RECORDED.barsOfPods() + "))"))
+                    "The OOM kills of up to 20 pods in each bar. Processes that were killed together count once. The table of alerts has the limit.",
+                    Graph.line(POD, "topk(20, sum by (@pod) (" + OomBars.ofPods(Ooms.RECORDED) + "))"))
             .as(Graph.Shape.BARS)
             .ifEmpty("No OOM kill is reported in this time range.");
 

@@ -35,6 +35,8 @@ class DashboardFilesTest {
     private static final int FIRST_SCREEN = 20;
     /** In a window of 1,600 pixels. */
     private static final int COLUMN_PIXELS = 65;
+    /** In 1,212 pixels, which a laptop has beside Grafana's menu. */
+    private static final int FIRST_SCREEN_COLUMN_PIXELS = 49;
 
     private static final int SCROLL_BAR = 10;
 
@@ -121,7 +123,10 @@ class DashboardFilesTest {
                 }
             }
             assertEquals(Set.of(), withoutWidth, title);
-            assertTrue(pixels <= table.at("/gridPos/w").asInt() * COLUMN_PIXELS - SCROLL_BAR, title + ": " + pixels);
+            boolean isOnFirstScreen = dashboard.firstScreen().stream()
+                    .anyMatch(each -> each.title().equals(title));
+            int column = isOnFirstScreen ? FIRST_SCREEN_COLUMN_PIXELS : COLUMN_PIXELS;
+            assertTrue(pixels <= table.at("/gridPos/w").asInt() * column - SCROLL_BAR, title + ": " + pixels);
             assertTrue(table.get("transformations").findValuesAsString("id").contains("sortBy"), title);
             assertFalse(table.toString().contains("suffix:cores"), title);
         }

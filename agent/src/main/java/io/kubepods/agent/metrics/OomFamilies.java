@@ -64,8 +64,10 @@ final class OomFamilies {
             String kills, String incidents, String lastTime, String where, Function<T, OomTotals.Counts> counts) {
         Families<T> all = new Families<>();
         all.amount(kills, subject -> counts.apply(subject).kills())
-                .help("Processes killed by the OOM killer " + where
-                        + ". The kernel counts the victim of a group kill twice (memory.events oom_kill).");
+                .help(
+                        "One OOM kill of a container usually adds 2 or more, so count kills with oom_incidents_total. This is the kernel's count of killed processes "
+                                + where
+                                + ", in which the first victim of a group kill counts twice (memory.events oom_kill).");
         all.add(incidents, "cause")
                 .help("OOM incidents " + where
                         + ", by the limit that was hit. One may kill several processes. Those before the agent"

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Abnormal ends. A series starts with the first one, which is no increase, so alerts use the time.
+ * Abnormal terminations. A series starts with the first one, which is no increase, so alerts use the time.
  *
  * <pre>
  * kubepods_container_terminations_total{cause="killed",container="api",namespace="shop",pod="order-api-0",throttled="true"} 7.0
@@ -22,7 +22,7 @@ final class TerminationFamilies {
     static final List<Family<TerminationCount>> CONTAINERS = of(
             "kubepods_container_terminations_total",
             "kubepods_container_termination_last_timestamp_seconds",
-            "Abnormal ends of the container by cause: "
+            "Abnormal terminations of the container by cause: "
                     + Stream.of(TerminationCause.values())
                             .map(TerminationCause::label)
                             .collect(Collectors.joining(", "))

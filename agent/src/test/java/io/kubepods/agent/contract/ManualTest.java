@@ -38,12 +38,12 @@ class ManualTest {
     private static final String FLAG = "(?<![\\w-])(--?[a-zA-Z][\\w.-]*)";
     /** Flags of other programs that the manual names without their command. */
     private static final Pattern FOREIGN_FLAG = Pattern.compile(
-            "--(set|set-string|values|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64)");
+            "--(set|set-string|values|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64|build-arg)");
 
     private static final Map<String, Set<String>> HELP = new ConcurrentHashMap<>();
     private static final JsonNode VALUES = ChartValues.defaults();
     private static final String POMS = text("pom.xml") + text("agent/pom.xml") + text("core/pom.xml");
-    private static final String METRICS = text("agent/METRICS.md");
+    private static final String METRICS = text("docs/metrics.md");
 
     @Test
     void theManualNamesOnlyWhatExists() {
@@ -62,7 +62,7 @@ class ManualTest {
     @Test
     void findsEachKindOfFault() {
         Page page = new Page(ROOT.resolve("README.md"), """
-                [a](core/README.md#oom-kills) [b](core/README.md#oom) [c](GONE.md) `--demo` `--demon` `kubepods_container_gone`
+                [a](docs/numbers.md#oom-kills) [b](docs/numbers.md#oom) [c](GONE.md) `--demo` `--demon` `kubepods_container_gone`
                 ```sh
                 kubectl kubepods top -A --twice && kubectl kubepods bottom # --comment
                 java -jar kubepods-exporter.jar --demo --fast
@@ -73,7 +73,7 @@ class ManualTest {
                 """);
         assertEquals(
                 Set.of(
-                        "core/README.md#oom",
+                        "docs/numbers.md#oom",
                         "GONE.md",
                         "--demon",
                         "kubepods_container_gone",

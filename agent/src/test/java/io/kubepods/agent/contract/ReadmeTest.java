@@ -29,7 +29,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Checks that the README's answer and the tables in the documentation match the code. {@code -Dgolden.update} rewrites them. */
 class ReadmeTest {
-    private static final Path METRICS = Path.of("METRICS.md");
+    private static final Path METRICS = Path.of("../docs/metrics.md");
 
     @Test
     void theAnswerInTheReadmeIsThatOfTheDemo() throws IOException {
@@ -70,7 +70,7 @@ class ReadmeTest {
         String rows = CommandSpec.forAnnotatedObject(new Options()).options().stream()
                 .map(ReadmeTest::row)
                 .collect(Collectors.joining());
-        check(Path.of("README.md"), "flags", "| flag | default | meaning |\n| --- | --- | --- |\n" + rows);
+        check(Path.of("../docs/agent.md"), "flags", "| flag | default | meaning |\n| --- | --- | --- |\n" + rows);
     }
 
     private static String row(OptionSpec flag) {

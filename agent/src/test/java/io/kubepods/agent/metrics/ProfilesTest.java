@@ -278,10 +278,10 @@ class ProfilesTest {
         }
     }
 
-    /** The formula of METRICS.md for 110 pods, each with one container that has limits and one that has none. */
+    /** The formula of docs/metrics.md for 110 pods, each with one container that has limits and one that has none. */
     private static double byManual(String profile) throws IOException {
         MatchResult row = Pattern.compile("\\| `" + profile + "` \\| (\\d+) \\| (\\d+) \\| (\\d+) \\| (\\d+) \\|")
-                .matcher(Files.readString(Path.of("METRICS.md")))
+                .matcher(Files.readString(Path.of("../docs/metrics.md")))
                 .results()
                 .findFirst()
                 .orElseThrow();

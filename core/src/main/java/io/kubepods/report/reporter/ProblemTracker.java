@@ -171,7 +171,7 @@ public final class ProblemTracker {
         return !outdated.isEmpty();
     }
 
-    /** For a step of the clock, after which the times in the harms are outdated. */
+    /** Like {@link #invalidate}, but also for pods that the API has not named. After a step of the clock, the times in all harms are outdated. */
     public void invalidateAll() {
         tracked.values().forEach(each -> each.turn = 0);
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Replays the memory of real programs. agent/BENCHMARKS.md has the method, and the scores that this test prints. */
+/** Replays the memory of real programs. docs/benchmarks.md has the method, and the scores that this test prints. */
 @Tag("stress")
 class RecordedRunsTest {
     private static final Path TRACES = Path.of("src/test/resources/traces");

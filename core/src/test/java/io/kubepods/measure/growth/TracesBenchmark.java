@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replays the memory of public services: {@code -Dtraces=FOLDER}. agent/BENCHMARKS.md has the sources and the results. */
+/** Replays the memory of public services: {@code -Dtraces=FOLDER}. docs/benchmarks.md has the sources and the results. */
 class TracesBenchmark {
     private static final int MINUTE = 60;
     private static final int HOUR = 3_600;

@@ -13,6 +13,7 @@ import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.Owner;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** All alerts with their words, either by workload or by pod. */
@@ -20,6 +21,8 @@ final class AlertTable {
     private static final String NODE = "{{ or $labels.node $labels.instance }}";
     private static final String OF_LIMIT = "{{ with $labels.limit }} of {{ . }}{{ end }}";
     private static final String PROBLEM_PAGE = "core/PROBLEMS.md#";
+    private static final Set<Alert> WITH_CHECKLIST =
+            Set.of(Alert.OOM, Alert.OOM_LOOP, Alert.THROTTLED, Alert.RESTARTS_WHILE_THROTTLED, Alert.CPU_CONTENTION);
     private static final String WHICH_LIMIT = "{{ if match \"^spec\" $labels.setting }}the pod's{{ else }}a{{ end }}";
     /** The fraction of the value is a hundredth of the delay. It is 0 if the container does not catch up. */
     private static final String DELAY_IN_FRACTION = """
@@ -78,15 +81,14 @@ final class AlertTable {
                 .flatMap(rules -> rules);
     }
 
+    /** Links to the alert's checklist if it has one, and otherwise to its problem. */
     private Rule ofPod(Alert alert, String queryByWorkload) {
-        return ofPod(alert, queryByWorkload, PROBLEM_PAGE + "{{ $labels.problem }}");
-    }
-
-    private Rule ofPod(Alert alert, String queryByWorkload, String runbookByWorkload) {
-        Rule rule = byWorkload
-                ? new Rule(alert.ruleName(), queryByWorkload).runbook(runbookByWorkload)
-                : new Rule(alert.ruleName(), series(is(alert) + HAS_OWN_NAMESPACE, SHORT))
-                        .runbook(PROBLEM_PAGE + "{{ $labels.problem }}");
+        Rule rule =
+                new Rule(alert.ruleName(), byWorkload ? queryByWorkload : series(is(alert) + HAS_OWN_NAMESPACE, SHORT));
+        boolean joinsProblems = byWorkload && alert == Alert.POD_DOWN;
+        if (!WITH_CHECKLIST.contains(alert) && !joinsProblems) {
+            rule.runbook(PROBLEM_PAGE + "{{ $labels.problem }}");
+        }
         return rule.ofNamespace();
     }
 
@@ -195,10 +197,7 @@ final class AlertTable {
                                 "{{- else if eq $labels.resource \"memory\" \"inodes\" \"pids\" }}The node was short of {{ $labels.resource }}.{{ end }}",
                                 "{{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}",
                                 explainEnded),
-                ofPod(
-                                Alert.POD_DOWN,
-                                join("max", downValues, "problem", "setting"),
-                                "deploy/rules/README.md#kubepodspoddown")
+                ofPod(Alert.POD_DOWN, join("max", downValues, "problem", "setting"))
                         .severity(byWorkload ? "warning" : "critical")
                         .summary(subject + " is down, or keeps failing.")
                         .description(
@@ -227,8 +226,7 @@ final class AlertTable {
                                 Alert.THROTTLED,
                                 higherLimit(Alert.THROTTLED, CPU, "problem")
                                         .withFraction("max", "100")
-                                        .text(),
-                                PROBLEM_PAGE + "throttled")
+                                        .text())
                         .summary("A CPU limit keeps delaying the work of " + owner + ".")
                         .description(
                                 "Container {{ $labels.container }} waits for " + WHICH_LIMIT + " CPU limit" + OF_LIMIT,

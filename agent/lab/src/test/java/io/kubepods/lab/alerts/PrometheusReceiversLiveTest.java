@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** A real Alertmanager sends to mocks of Slack and PagerDuty, with the shipped route and with the manual's values for kube-prometheus-stack. */
+/** A real Alertmanager sends to mocks of Slack and PagerDuty, with the shipped route and with the values for kube-prometheus-stack. */
 class PrometheusReceiversLiveTest {
     @TempDir
     private Path directory;
@@ -30,7 +30,8 @@ class PrometheusReceiversLiveTest {
     }
 
     static Stream<String> routes() throws IOException {
-        String values = manual().split("alertmanager:\n  config:\n", -1)[1].split("```", -1)[0];
+        String values = Files.readString(Rules.FILE.resolveSibling("stack-values.yaml"))
+                .split("alertmanager:\n  config:\n", -1)[1];
         return Stream.of(RunningAlertmanager.shippedFile(), values.indent(-4));
     }
 
@@ -53,7 +54,15 @@ class PrometheusReceiversLiveTest {
                 JsonNode attachment = message.at("/attachments/0");
                 String text = "**" + attachment.path("title").asString("") + "** "
                         + attachment.path("text").asString("").strip();
-                slack = text.contains("web/suggest") ? text : slack;
+                if (text.contains("web/suggest")) {
+                    slack = text;
+                    assertTrue(
+                            attachment
+                                    .path("title_link")
+                                    .asString()
+                                    .endsWith("/deploy/rules/README.md#kubepodsthrottledtoolong"),
+                            message::toString);
+                }
                 page = message.at("/payload/summary").asString(page);
             }
 

@@ -108,7 +108,7 @@ record Story(String title, Script script) {
         };
     }
 
-    /** The neighbours request a fifth of what they use. */
+    /** Each neighbour uses five times its request. */
     private static IntConsumer noisyServer(AlertNode node) {
         node.setSize("32", "64Gi");
         List<TestPod> servers = IntStream.range(0, 40)

@@ -102,7 +102,7 @@ class KernelLabAdviceLiveTest {
         assertTrue(limit > 125 && limit <= 210, run::toString);
     }
 
-    /** Prints the figures for BENCHMARKS.md. {@code -Dkernel.lab.seconds} sets another length of each run. */
+    /** Prints the figures for docs/benchmarks.md. {@code -Dkernel.lab.seconds} sets another length of each run. */
     @ParameterizedTest
     @CsvSource({
         "postgres, 20, 3",

@@ -37,6 +37,14 @@ class ClusterLiveTest {
     }
 
     @Test
+    void thePackagedChartAndARemoteBaseOfKustomizeStartTheAgent() throws IOException {
+        String images = lab.text("installations");
+        assertTrue(
+                images.matches("package kubepods-exporter:.+\nkustomize docker.io/library/kubepods-exporter:.+\n"),
+                images);
+    }
+
+    @Test
     void helmTestSucceeds() throws IOException {
         assertTrue(lab.text("helm").matches("(?s).*Phase: +Succeeded.*"), lab.text("helm"));
     }

@@ -51,6 +51,8 @@ class GrafanaLiveTest {
     private static final Path PICTURES = Path.of("target/dashboards");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int WIDTH = 1_600;
+    /** A window of 1,512 pixels, without Grafana's menu. */
+    private static final int LAPTOP = 1_212;
 
     private static final String PROBLEM = "kubepods_container_problem";
     private static final String DIAGNOSING = "kubepods_node_problems";
@@ -82,7 +84,6 @@ class GrafanaLiveTest {
         prometheus.await("1", "vector(1)");
         last = RecordedDemo.write(directory.resolve("demo"), prometheus);
         browser = new Browser(directory.resolve("profile"));
-        browser.show(WIDTH, 900, true);
         browser.open(prometheus.url() + "/user/page.html");
     }
 
@@ -106,12 +107,13 @@ class GrafanaLiveTest {
         List<String> faults = new ArrayList<>();
         for (Dashboard dashboard : Dashboard.all()) {
             String uid = dashboard.uid();
-            Seen first = draw(
+            Seen first = drawOnLaptop(
                     uid.equals("kubepods-cluster") ? tour() : json(uid), view(END, "web", "suggest-5d8c7b9f46-q4tzn"));
-            picture(first, uid);
+            picture(first, uid, LAPTOP);
+            faults.addAll(first.faults);
             assertFalse(first.has("No data"), first::toString);
             Seen whole = draw(json(uid), view(END, "shop", LEAKING).put("unfolded", true));
-            picture(whole, uid + "-unfolded");
+            picture(whole, uid + "-unfolded", WIDTH);
             faults.addAll(whole.faults);
         }
         assertEquals(List.of(), faults);
@@ -129,11 +131,14 @@ class GrafanaLiveTest {
 
     @Test
     void theClusterBeginsWithTheAlerts() throws Exception {
-        Seen seen = draw(tour(), view(END, "", ""));
+        Seen seen = drawOnLaptop(tour(), view(END, "", ""));
         seen.assertHas("suggest | ThrottledTooLong", " ms | 200m | 800m for limits.cpu");
         seen.assertHas("indexer | NodeCpuContention", "m for limits.cpu");
         seen.assertHas("basket | Oom", "256Mi | 512Mi for limits.memory. Look for a leak.");
-        assertFalse(seen.has("| auth |") || seen.has("unknown |"), seen::toString);
+        assertFalse(seen.has("| auth |") || seen.has("unknown |") || seen.has("…"), seen::toString);
+        ObjectNode healthy =
+                (ObjectNode) JSON.readTree(json("kubepods-cluster").toString().replace("$namespace", "payments"));
+        draw(healthy, view(END, "", "")).assertHas("none | No alert is open.");
         draw(tour(), view(END + 7_200, "", "")).assertHas("unknown", "No data");
     }
 
@@ -190,6 +195,7 @@ class GrafanaLiveTest {
         List<String> faults = new ArrayList<>();
         for (Dashboard dashboard : Dashboard.all()) {
             faults.addAll(draw(json(dashboard.uid()), crowded()).faults);
+            faults.addAll(drawOnLaptop(json(dashboard.uid()), crowded().put("unfolded", false)).faults);
         }
         assertEquals(List.of(), faults);
     }
@@ -205,8 +211,8 @@ class GrafanaLiveTest {
     }
 
     private static List<String> faultsAfter(String text, String replacement) throws Exception {
-        ObjectNode dashboard = json("kubepods-node");
-        ObjectNode table = ((ObjectNode) dashboard.at("/panels/0")).put("title", "Table");
+        ObjectNode dashboard = json("kubepods-requests");
+        ObjectNode table = ((ObjectNode) dashboard.at("/panels/5")).put("title", "Table");
         dashboard.putArray("panels").add(JSON.readTree(table.toString().replace(text, replacement)));
         return draw(dashboard, crowded()).faults;
     }
@@ -254,31 +260,6 @@ class GrafanaLiveTest {
         String ofOnePod =
                 problemList("kubepods-cluster").toString().replace(PROBLEM + "{", PROBLEM + "{pod=~'search-.*', ");
         draw((ObjectNode) JSON.readTree(ofOnePod), view(END, "", "")).assertHas("search", "Throttled", " s |");
-    }
-
-    @Test
-    void anOomIsInOneBar() throws Exception {
-        JsonNode bars = json("kubepods-pod").findParents("targets").stream()
-                .filter(panel -> panel.path("title").asString().equals("OOMs by cause"))
-                .findFirst()
-                .orElseThrow();
-        String query = bars.at("/targets/0/expr")
-                .asString()
-                .replace("$__rate_interval", "75s")
-                .replace("$__interval", "1m")
-                .replace("$pod", LEAKING)
-                .replaceAll("\\$\\w+", ".*");
-        // Wherever the bars begin, the pod has had two OOMs.
-        for (long start = BEGIN; start < BEGIN + 60; start += 15) {
-            JsonNode series =
-                    RecordedWeek.query(prometheus, "query_range?step=60&start=" + start + "&end=" + END, query);
-            assertEquals(
-                    List.of("1", "1"),
-                    series.at("/0/values")
-                            .valueStream()
-                            .map(bar -> bar.get(1).asString())
-                            .toList());
-        }
     }
 
     @Test
@@ -417,6 +398,15 @@ class GrafanaLiveTest {
     }
 
     private static Seen draw(ObjectNode dashboard, ObjectNode view) throws Exception {
+        return draw(dashboard, view, WIDTH);
+    }
+
+    private static Seen drawOnLaptop(ObjectNode dashboard, ObjectNode view) throws Exception {
+        return draw(dashboard, view, LAPTOP);
+    }
+
+    private static Seen draw(ObjectNode dashboard, ObjectNode view, int width) throws Exception {
+        browser.show(width, 900, true);
         for (JsonNode variable : dashboard.at("/templating/list")) {
             if (variable.has("allValue")) {
                 view.withObject("variables").set(variable.path("name").asString(), variable.get("allValue"));
@@ -427,9 +417,9 @@ class GrafanaLiveTest {
         return JSON.readValue(browser.evaluate("JSON.stringify(window.seen)"), Seen.class);
     }
 
-    private static void picture(Seen seen, String name) throws Exception {
+    private static void picture(Seen seen, String name, int width) throws Exception {
         Path picture = PICTURES.resolve(name + ".png");
-        browser.show(WIDTH, seen.height, true);
+        browser.show(width, seen.height, true);
         browser.screenshot(picture);
         Path documented = DASHBOARDS.resolve("screenshots").resolve(picture.getFileName());
         if (GoldenFile.UPDATE && Files.exists(documented)) {
@@ -439,7 +429,8 @@ class GrafanaLiveTest {
 
     /** Keeps the most frequent colours, which halves the file. */
     private static BufferedImage withPalette(BufferedImage image) {
-        int[] pixels = image.getRGB(0, 0, WIDTH, image.getHeight(), null, 0, WIDTH);
+        int width = image.getWidth();
+        int[] pixels = image.getRGB(0, 0, width, image.getHeight(), null, 0, width);
         Map<Integer, List<Integer>> similar =
                 IntStream.of(pixels).boxed().collect(Collectors.groupingBy(rgb -> rgb & 0xf8f8f8));
         int[] palette = similar.values().stream()
@@ -448,8 +439,8 @@ class GrafanaLiveTest {
                 .mapToInt(colors -> colors.get(colors.size() / 2))
                 .toArray();
         IndexColorModel model = new IndexColorModel(8, palette.length, palette, 0, false, -1, DataBuffer.TYPE_BYTE);
-        BufferedImage small = new BufferedImage(WIDTH, image.getHeight(), BufferedImage.TYPE_BYTE_INDEXED, model);
-        small.setRGB(0, 0, WIDTH, image.getHeight(), pixels, 0, WIDTH);
+        BufferedImage small = new BufferedImage(width, image.getHeight(), BufferedImage.TYPE_BYTE_INDEXED, model);
+        small.setRGB(0, 0, width, image.getHeight(), pixels, 0, width);
         return small;
     }
 }

@@ -151,6 +151,7 @@ class PrometheusDashboardsLiveTest {
             throws IOException, InterruptedException {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("__rate_interval", "1m");
+        variables.put("__interval_ms", "60000");
         variables.put("__interval", "1m");
         variables.put("__range", "1m");
         for (Variable variable : dashboard.variables()) {
@@ -166,7 +167,7 @@ class PrometheusDashboardsLiveTest {
 
     private static String filledIn(String expression, Map<String, String> variables) {
         // A second stands for a day. PrometheusWeekLiveTest has real days.
-        String filled = expression.replaceAll(":(15s|1m)]", ":1s]").replaceAll(">= (86400|85800)", ">= 1");
+        String filled = expression.replaceAll(":(15s|1m|5m)]", ":1s]").replaceAll(">= (86400|85800)", ">= 1");
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             filled = filled.replace("$" + variable.getKey(), variable.getValue());
         }

@@ -206,6 +206,7 @@ class PrometheusOomLiveTest {
                     .filter(query -> !query.contains("kubepods_container_problem")) // it counts nothing
                     .map(query -> dashboard
                             .expand(query)
+                            .replace("$__interval_ms", "300000")
                             .replaceAll("\\$__\\w+", "5m")
                             .replaceAll("\\$\\w+", ".*"))
                     .forEach(query -> expected.append("""

@@ -201,6 +201,7 @@ class PrometheusProfilesLiveTest {
                 .replaceAll("topk by \\([^)]*\\) \\(\\d+,", "topk(1000,")
                 .replace("$cluster", profile)
                 .replace("$__range", "1h")
+                .replace("$__interval_ms", "240000")
                 .replaceAll("\\$__\\w+", "4m")
                 .replaceAll("\\$[a-z]+", ".*");
         Map<Point, Double> points = history(filled);

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the queries of {@code agent/TASKS.md} on the demo. Its {@code /metrics/cadvisor} stands in for cAdvisor. */
+/** Runs the queries of {@code docs/tasks.md} on the demo. Its {@code /metrics/cadvisor} stands in for cAdvisor. */
 class PrometheusQueriesLiveTest {
     @ParameterizedTest
     @ValueSource(strings = {"full", "lean", "essential"})
     void eachQueryHasAResult(String profile, @TempDir Path directory) throws Exception {
         List<String> queries = Pattern.compile("(?s)```promql\n(.*?)\n```")
-                .matcher(Files.readString(Repository.path("agent/TASKS.md")))
+                .matcher(Files.readString(Repository.path("docs/tasks.md")))
                 .results()
                 .flatMap(block -> Stream.of(block.group(1).split("\n\n", -1)))
                 .filter(query -> profile.equals("full") || !query.startsWith("# cAdvisor"))
@@ -34,10 +34,19 @@ class PrometheusQueriesLiveTest {
                         new RunningPrometheus(directory, RunningPrometheus.EACH_SECOND + jobs.formatted(demo.port()))) {
             prometheus.awaitScrapes(5);
             for (String query : queries) {
-                assertNotEquals("", prometheus.query(query), query);
+                // A second stands for five minutes. PrometheusTopWorkloadsLiveTest has a real week.
+                assertNotEquals("", prometheus.query(query.replace("[7d:5m]", "[1m:1s]")), query);
             }
+            String throttled = queries.stream()
+                    .filter(query -> query.contains("_problem"))
+                    .findFirst()
+                    .orElseThrow();
+            assertEquals(
+                    "3",
+                    prometheus.query("count(group by (pod) (" + throttled
+                            + ") and on (pod) kubepods_pod_info{workload=~'pricing|invoices|suggest'})"));
             String byWorkload = queries.stream()
-                    .filter(query -> query.contains("workload"))
+                    .filter(query -> query.contains("oom_incidents"))
                     .findFirst()
                     .orElseThrow();
             assertEquals(

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -43,9 +44,21 @@ final class RecordedDemo {
     private RecordedDemo() {}
 
     static Last write(Path directory, RunningPrometheus prometheus) throws IOException, InterruptedException {
-        RemoteWrite scrapes = new RemoteWrite(SCRAPE_SECONDS);
-        Last last = simulate(directory, scrapes);
-        scrapes.send(prometheus.url(), END + SCRAPE_SECONDS);
+        Last last = writeScrapes(directory, prometheus, SCRAPE_SECONDS, 0);
+        recordRules(prometheus);
+        return last;
+    }
+
+    /** @param offset the seconds after each multiple of the interval at which Prometheus scrapes */
+    static Last writeScrapes(Path directory, RunningPrometheus prometheus, int interval, int offset)
+            throws IOException, InterruptedException {
+        RemoteWrite scrapes = new RemoteWrite(interval);
+        Last last = simulate(directory, scrapes, second -> second % interval == offset);
+        scrapes.send(prometheus.url(), END + interval);
+        return last;
+    }
+
+    static void recordRules(RunningPrometheus prometheus) throws IOException, InterruptedException {
         for (JsonNode group : new YAMLMapper().readTree(Rules.FILE).path("groups")) {
             long interval = Duration.parse("PT" + group.path("interval").asString("30s"))
                     .toSeconds();
@@ -55,7 +68,6 @@ final class RecordedDemo {
                 }
             }
         }
-        return last;
     }
 
     /** Writes a single scrape, which is gone a minute later. */
@@ -66,7 +78,7 @@ final class RecordedDemo {
         scrape.send(prometheus.url(), second + SCRAPE_SECONDS);
     }
 
-    private static Last simulate(Path directory, RemoteWrite scrapes) throws IOException {
+    private static Last simulate(Path directory, RemoteWrite scrapes, LongPredicate isScraped) throws IOException {
         MetricSettings settings = new MetricSettings(Map.of(), Profile.of("lean", List.of()), Set.of());
         Families<Status> status = new Families<>();
         status.add("kubepods_agent_dropped_total", "list")
@@ -86,7 +98,7 @@ final class RecordedDemo {
             };
             for (; now.get() <= END; now.incrementAndGet()) {
                 own.measure(node::tick);
-                if (now.get() % SCRAPE_SECONDS == 0) {
+                if (isScraped.test(now.get())) {
                     samples = ServedCounters.read(all, Format.TEXT);
                     samples.forEach(sample -> scrapes.add(labels(sample), now.get(), sample.value()));
                 }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +27,6 @@ final class ShippedQueries {
 
     /** The default of kube-prometheus-stack. */
     private static final String EVALUATION_INTERVAL = "30s";
-    /** The pixels of a graph on half of a screen. */
-    private static final int POINTS = 900;
 
     private static final Pattern SELECTOR =
             Pattern.compile("([\\w:]+)(?:\\{[^}]*})?(?:\\[(\\w+)[:\\w]*])?(?: offset (\\w+))?");
@@ -115,9 +112,9 @@ final class ShippedQueries {
                 .flatMap(list -> dashboard.at(list).valueStream())
                 .flatMap(each -> each.has("panels") ? each.path("panels").valueStream() : Stream.of(each))
                 .toList()) {
-            long step = step(panel, range);
-            variables.put("__interval", step + "s");
-            variables.put("__rate_interval", Math.max(step + SCRAPE_INTERVAL, 4 * SCRAPE_INTERVAL) + "s");
+            GrafanaIntervals grafana = GrafanaIntervals.of(panel, range, SCRAPE_INTERVAL);
+            long step = grafana.step();
+            variables.putAll(grafana.variables());
             for (JsonNode target : panel.has("target") ? List.of(panel.path("target")) : panel.path("targets")) {
                 boolean isInstant = target.path("instant").asBoolean(false);
                 String start = isInstant ? "query?time=" + Fleet.NOW : "query_range" + period + "&step=" + step;
@@ -128,16 +125,6 @@ final class ShippedQueries {
                 requests.add(new Request(part, panel.path("title").asString("marks"), path, 1));
             }
         }
-    }
-
-    /** Grafana takes a round step. */
-    private static long step(JsonNode panel, long range) {
-        long wanted = Math.max(
-                range / panel.path("maxDataPoints").asInt(POINTS),
-                seconds(panel.path(panel.has("step") ? "step" : "interval").asString("0s")));
-        return Stream.of(SCRAPE_INTERVAL, 30L, 60L, 120L, 300L, 600L, 1_800L, 3_600L)
-                .min(Comparator.comparing(step -> Math.abs(step - wanted)))
-                .orElseThrow();
     }
 
     /** Also notes which history the expression reads. */
@@ -164,7 +151,7 @@ final class ShippedQueries {
                 .replaceAll(match -> Objects.requireNonNull(variables.get(match.group(1))));
     }
 
-    private static long seconds(@Nullable String duration) {
+    static long seconds(@Nullable String duration) {
         if (duration == null) {
             return 0;
         }

@@ -21,7 +21,7 @@ final class LimitDelay {
     /** The first and the latest delay must be this far apart. A batch of a few minutes is no reason for a message. */
     static final Trigger TRIGGER = Trigger.afterMinutes(Alert.THROTTLED, 9);
 
-    /** The highest severity below a warning. One more is left, so that the delay's cause can come first. */
+    /** The highest severity of a delay that is no warning. It leaves one step free, so that a problem that causes the delay can rank above it. */
     private static final int WORST_INFO = Problem.WARNING - 2;
 
     /** The severity of a delay of one second, which is a probe's default timeout. From this severity on, a problem can explain a failed probe. */

@@ -30,7 +30,7 @@ public final class MemoryGrows implements Check {
         return new Kind(
                         ID,
                         Scope.RUNNING_CONTAINER,
-                        "The container's memory that cannot be reclaimed [grows steadily](README.md#memory-that-grows), and at this rate reaches the limit of"
+                        "The container's memory that cannot be reclaimed [grows steadily](../docs/numbers.md#memory-that-grows), and at this rate reaches the limit of"
                                 + " the container, the pod or the node. It is a note while the limit is far away, while the growth may be a warm-up, and if an"
                                 + " option of the program should stop it first.",
                         "Look for a leak, or for a cache without a bound. A higher limit only delays the kill.",

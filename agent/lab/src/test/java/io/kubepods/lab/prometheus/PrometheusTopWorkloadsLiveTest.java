@@ -1,0 +1,92 @@
+package io.kubepods.lab.prometheus;
+
+import io.kubepods.Repository;
+import io.kubepods.dashboards.Dashboard;
+import io.kubepods.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The panels and the manual's queries that rank the workloads of a week. */
+class PrometheusTopWorkloadsLiveTest {
+    /**
+     * A day stands for the week, because promtool loads only 10,000 samples. The worker is always at its limit, so it has no delay. The API's first pod is killed four times and replaced in the
+     * middle of the day, and its second pod is killed once.
+     */
+    private static final String WEEK = """
+            tests:
+              - interval: 5m
+                input_series:
+                  - {series: 'kubepods_pod_info{instance="a", namespace="shop", pod="worker-0", workload="worker"}', values: 1x300}
+                  - {series: 'kubepods_pod_info{instance="a", namespace="shop", pod="api-old", workload="api"}', values: 1x155 stale}
+                  - {series: 'kubepods_pod_info{instance="a", namespace="shop", pod="api-new", workload="api"}', values: _x156 1x144}
+                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="worker-0", container="c"}', values: 1x300}
+                  - {series: 'kubepods_container_cpu_throttle_ratio_by_pod{instance="a", namespace="shop", pod="api-old", container="c"}', values: 0.5x155 stale}
+                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-new", container="c"}', values: _x156 0x144}
+                  - {series: 'kubepods_slice_oom_incidents_total{instance="a", slice="kubepods", cause="container_limit"}', values: 0x49 1x9 4x139 5x101}
+                  - {series: 'kubepods_container_oom_incidents_total{%1$s}', values: &old _x50 1x9 4x95 stale}
+                  - {series: 'kubepods_container_oom_incidents_total{%2$s}', values: &new _x200 1x100}
+                  - {series: 'namespace_pod_container:kubepods_oom_incidents:nonzero{%1$s}', values: *old}
+                  - {series: 'namespace_pod_container:kubepods_oom_incidents:nonzero{%2$s}', values: *new}
+                  - {series: 'kubepods_container_oom_last_timestamp_seconds{%1$s}', values: _x50 14990x9 17990x95 stale}
+                  - {series: 'kubepods_container_oom_last_timestamp_seconds{%2$s}', values: _x200 59990x100}
+                promql_expr_test:
+            """.formatted(killed("api-old"), killed("api-new"));
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void theRankingIncludesDeletedPodsAndThoseAlwaysAtTheirLimit() throws Exception {
+        StringBuilder test = new StringBuilder(WEEK);
+        for (String query : Stream.of(panel("Workloads with the most throttling"), inManual("throttle_ratio"))
+                .toList()) {
+            test.append(expect("round(100 * (" + query + "))", sample("worker", 100) + ", " + sample("api", 25)));
+        }
+        for (String query : Stream.of(panel("Workloads with the most OOM kills"), inManual("oom_incidents"))
+                .toList()) {
+            test.append(expect(query, sample("api", 5)));
+        }
+        Path file = Files.writeString(directory.resolve("test.yaml"), test);
+        Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
+    }
+
+    private static String killed(String pod) {
+        return "instance=\"a\", namespace=\"shop\", pod=\"" + pod + "\", container=\"c\", cause=\"container_limit\"";
+    }
+
+    private static String sample(String workload, int value) {
+        return "{labels: '{namespace=\"shop\", workload=\"" + workload + "\"}', value: " + value + "}";
+    }
+
+    private static String expect(String query, String samples) {
+        return "      - {expr: '%s', eval_time: 25h, exp_samples: [%s]}\n"
+                .formatted(query.replace('\n', ' ').replace("7d", "1d").replace("2016", "288"), samples);
+    }
+
+    private static String panel(String title) {
+        Dashboard cluster = Dashboard.all().get(0);
+        String query = cluster.panels().stream()
+                .filter(each -> each.title().equals(title))
+                .findAny()
+                .orElseThrow()
+                .targets()
+                .get(0)
+                .expression();
+        return cluster.expand(query).replace("$__range", "7d").replaceAll("\\$\\w+", ".*");
+    }
+
+    private static String inManual(String metric) throws IOException {
+        return Pattern.compile("(?s)```promql\n(.*?)\n```")
+                .matcher(Files.readString(Repository.path("docs/tasks.md")))
+                .results()
+                .map(block -> block.group(1).split("\n\n", -1)[0])
+                .filter(query -> query.contains("7d") && query.contains(metric))
+                .findAny()
+                .orElseThrow();
+    }
+}
