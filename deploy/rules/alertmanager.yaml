@@ -42,12 +42,15 @@ receivers:
   - &slack
     api_url: https://chat.example.com/platform
     send_resolved: true
-    fallback: &summary '{{ if eq .Status "resolved" }}Resolved: {{ end }}{{ (index .Alerts 0).Annotations.summary | reReplaceAll "<" "&lt;" }}'
+    color: '{{ if eq .Status "resolved" }}good{{ else if eq .CommonLabels.severity "critical" }}danger{{ else }}warning{{ end }}'
+    fallback: &summary >-
+      {{ if eq .Status "resolved" }}Resolved: {{ end }}{{ with .CommonLabels.cluster }}[{{ . }}] {{ end }}
+      {{- (index (or .Alerts.Firing .Alerts) 0).Annotations.summary | reReplaceAll "<" "&lt;" }}
     title: *summary
-    title_link: '{{ (index .Alerts 0).Annotations.runbook_url }}'
+    title_link: '{{ (index (or .Alerts.Firing .Alerts) 0).Annotations.runbook_url }}'
     text: |-
       {{ range $i, $alert := .Alerts.Firing }}{{ if lt $i 5 }}{{ with $alert.Annotations }}
-      {{- if or $i (ne .summary (index $.Alerts 0).Annotations.summary) }}{{ .summary | reReplaceAll "<" "&lt;" }} {{ end }}
+      {{- if $i }}{{ .summary | reReplaceAll "<" "&lt;" }} {{ end }}
       {{- .description | reReplaceAll "<" "&lt;" }}
       {{ end }}{{ end }}{{ end }}{{ if gt (len .Alerts.Firing) 5 }}These are 5 of {{ len .Alerts.Firing }} alerts.{{ end }}
 - {name: checkout, slack_configs: [{<<: *slack, api_url: "https://chat.example.com/checkout"}]}
@@ -55,6 +58,6 @@ receivers:
 - name: pager
   pagerduty_configs:
   - routing_key: YOUR-KEY
-    description: '{{ with (index .Alerts 0).Annotations }}{{ .summary }} {{ .description }}{{ end }}'
+    description: '{{ with .CommonLabels.cluster }}[{{ . }}] {{ end }}{{ with (index (or .Alerts.Firing .Alerts) 0).Annotations }}{{ .summary }} {{ .description }}{{ end }}'
     severity: critical
-    links: [{text: Runbook, href: '{{ (index .Alerts 0).Annotations.runbook_url }}'}]
+    links: [{text: Runbook, href: '{{ (index (or .Alerts.Firing .Alerts) 0).Annotations.runbook_url }}'}]

@@ -45,10 +45,11 @@ try_agent() { # NAMESPACE LABELS
     api "$1/pods?dryRun=All" --no-fail -H 'Content-Type: application/json' --data-binary @-
 }
 
-# Waits until the rules have seen the pod's OOM, whether the classic ones alert or not.
+# Waits until the rules have seen the pod's OOM, whether the classic ones alert or not. It is batch work without an owner, so its alert has
+# only the name of its container.
 capture() { # DIRECTORY POD
   await has_series "kubepods_container_oom_incidents_total{pod=\"$2\"} > 0"
-  await has_series "ALERTS{alert=\"oom\", workload=\"$2\"}"
+  await has_series "ALERTS{alert=\"oom\", container=\"$2\"}"
   await has_series "timestamp(ALERTS{alertname=\"KubepodsThrottled\"}) > $(date +%s) + 6"
   mkdir "$out/$1"
   curl -sf "$agent:10990/metrics" >"$out/$1/metrics"
@@ -80,16 +81,16 @@ try_agent labelled 'pod-security.kubernetes.io/enforce: privileged' >"$out/witho
 await has_series 'up == 1'
 # On this slow node, a scrape could otherwise see the pod before its OOM.
 pkill -STOP -x prometheus
-run_pod first Never 'memory: 32Mi' "$allocate"
+run_pod first Never 'memory: 32Mi' "$allocate" first
 await pod_has first '.status.phase == "Failed"'
 pkill -CONT -x prometheus
 capture installed first
-curl -sf localhost:9090/api/v1/alerts | jq -r '.data.alerts[] | select(.labels.alert == "oom" and .labels.workload == "first").annotations.description' >"$out/description"
+curl -sf localhost:9090/api/v1/alerts | jq -r '.data.alerts[] | select(.labels.alert == "oom" and .labels.container == "first").annotations.description' >"$out/description"
 
 upgrade --set 'nodeSelector.kubernetes\.io/os=none'
 await has_no_agent
 date +%s >"$out/meanwhile"
-run_pod meanwhile Never 'memory: 32Mi' "$allocate"
+run_pod meanwhile Never 'memory: 32Mi' "$allocate" meanwhile
 await pod_has meanwhile '.status.phase == "Failed"'
 date +%s >>"$out/meanwhile"
 upgrade --set 'nodeSelector.kubernetes\.io/os=linux,web.privateReports=false'
@@ -110,7 +111,7 @@ upgrade --set web.kubernetesAuth=true --set-json 'plugin.subjects=[{"kind": "Ser
 await has_new_agent
 try_tokens "${paths[@]}" >"$out/access"
 install_plugin "$2"
-KUBECONFIG=$oncall sh -c "$(grep -o 'kubectl kubepods explain .*' "$out/description")" >"$out/cause"
+KUBECONFIG=$oncall sh -c "$(grep -o 'kubectl kubepods .*' "$out/description")" >"$out/cause"
 upgrade --set 'extraArgs={--web.telemetry-path=/version}'
 await has_new_agent
 try_tokens /version >"$out/moved"

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # Functions for scripts that install the chart as the README says, and watch it with Prometheus.
 
-run_pod() { # NAME RESTART_POLICY LIMITS SCRIPT
+run_pod() { # NAME RESTART_POLICY LIMITS SCRIPT [CONTAINER]
   await create lab/pods "{apiVersion: v1, kind: Pod, metadata: {name: $1, annotations: {note: café}},
     spec: {restartPolicy: $2, volumes: [{name: tmp, emptyDir: {}}], containers: [
-    {name: main, image: 'lab/box:1', command: [sh, -c, '$4'], resources: {limits: {$3}}, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}" >/dev/null
+    {name: ${5:-main}, image: 'lab/box:1', command: [sh, -c, '$4'], resources: {limits: {$3}}, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}" >/dev/null
 }
 allocate='dd if=/dev/zero of=/dev/null bs=64M count=1'
 

@@ -17,7 +17,8 @@ class Cgroup:
     def __init__(self, name):
         self.cpu = (ROOT / 'cpu' if IS_V1 else ROOT).resolve() / name
         self.usage = (ROOT / 'cpuacct' if IS_V1 else ROOT).resolve() / name
-        self.directories = {self.cpu, self.usage}
+        self.pressure = (ROOT / 'unified' if IS_V1 else ROOT) / name  # only cgroup v2 has pressure files
+        self.directories = {self.cpu, self.usage, self.pressure}
         if not IS_V1:
             (self.cpu.parent / 'cgroup.subtree_control').write_text('+cpu')
         for directory in self.directories:
@@ -51,6 +52,10 @@ class Cgroup:
         stat = fields(self.cpu / 'cpu.stat')
         usage = int((self.usage / 'cpuacct.usage').read_text()) // 1000 if IS_V1 else stat['usage_usec']
         return [usage, stat['nr_periods'], stat['nr_throttled'], throttled_micros(stat)]
+
+    def pressure_micros(self):
+        """Returns the totals of some and full."""
+        return [int(line.split('total=')[1]) for line in (self.pressure / 'cpu.pressure').read_text().splitlines()]
 
     def stalled_micros(self):
         return throttled_micros(fields(self.cpu / 'cpu.stat.local'))

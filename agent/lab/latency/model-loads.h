@@ -5,6 +5,9 @@ enum role {
   BACKGROUND,
 };
 
+// As per_second: one arrival in a run. The option every of record-model sets its length.
+enum { ONCE = -1 };
+
 struct work {
   enum role role;
   double per_second; // below 1, the arrivals are spread evenly
@@ -40,4 +43,8 @@ static const struct load {
     {"thumbnails", 4, {{REQUEST, 0.6, 12, 40, 1, 30, 0}, {REQUEST, 10, 1, 0, 1, 1, 0}}},
     // A consumer gets batches of messages, and writes each to a database.
     {"consumer", 24, {{REQUEST, 0.8, 60, 20, 3, 0.8, 6}}},
+    // These three have a light load, apart from one burst: a rush of requests, a parallel report, or a neighbour's.
+    {"rare-rush", 100, {{REQUEST, 10, 1, 0, 2, 1.5, 8}, {REQUEST, ONCE, 200, 500, 4, 1.5, 8}}},
+    {"rare-report", 32, {{REQUEST, 10, 1, 0, 2, 1.5, 8}, {REQUEST, ONCE, 8, 0, 1, 60, 0}}},
+    {"steady", 100, {{REQUEST, 20, 1, 0, 4, 3, 8}}},
 };

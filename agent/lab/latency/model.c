@@ -27,14 +27,17 @@
 #define SERVER POD "/server"
 #define NEIGHBOUR "/cgroup/neighbour"
 
-enum { SECONDS = 21, MAX_TASKS = 20000, MAX_SAMPLES = 1201, OTHER_THREADS = 16, NEIGHBOUR_MILLIS = 8000, NEIGHBOUR_SECONDS = 7, BURSTS = SECONDS / NEIGHBOUR_SECONDS };
+enum { SECONDS = 21, MAX_SECONDS = 600, EXTRA_SAMPLES = 991, MAX_TASKS = 20000, OTHER_THREADS = 16, NEIGHBOUR_MILLIS = 8000, NEIGHBOUR_SECONDS = 7, BURSTS = SECONDS / NEIGHBOUR_SECONDS };
+
+// The second of the one burst in a case with the option every.
+enum { RARE_BURST_AT = 30 };
 
 // The columns of a sample.
 enum { CONTAINER_STAT = 0, CONTAINER_PRESSURE = 4, POD_STAT = 6, STALLED = 10, NEIGHBOUR_USAGE, NODE_WAITING, NEIGHBOUR_PRESSURE, COLUMNS = NEIGHBOUR_PRESSURE + 2 };
 
 struct setup {
   const struct load *load;
-  long seed, limit_millis, burst_millis, request_millis, neighbour_ms, neighbour_limit_millis, serving_request_millis;
+  long seed, limit_millis, burst_millis, request_millis, neighbour_ms, neighbour_limit_millis, serving_request_millis, every_seconds;
 };
 
 struct task {
@@ -59,12 +62,17 @@ static struct run {
   _Atomic double burst_latencies[BURSTS]; // of a neighbour that serves, in seconds
 } *run;
 
-static long samples[MAX_SAMPLES][COLUMNS];
+static long samples[10 * MAX_SECONDS + EXTRA_SAMPLES][COLUMNS];
 static int sample_count;
 
 static atomic_int collectors;
 static pthread_mutex_t world = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t collected = PTHREAD_COND_INITIALIZER;
+
+static int length_of(const struct setup *setup) { return setup->every_seconds ? setup->every_seconds : SECONDS; }
+
+// Tasks that are late get 99 s more.
+static int most_samples(const struct setup *setup) { return 10 * length_of(setup) + EXTRA_SAMPLES; }
 
 static double seconds_of(clockid_t clock) {
   struct timespec time;
@@ -143,7 +151,7 @@ static _Noreturn void *keep_busy(void *of) {
   const struct setup *setup = of;
   // The reads of the pressure must not keep step with the neighbour in every case.
   for (int burst = 0;; burst++) {
-    double begin = run->start + (setup->seed + setup->neighbour_ms) % 7 / 7.0 + burst * NEIGHBOUR_SECONDS;
+    double begin = run->start + (setup->seed + setup->neighbour_ms) % 7 / 7.0 + (setup->every_seconds ? RARE_BURST_AT + burst * 2 * MAX_SECONDS : burst * NEIGHBOUR_SECONDS);
     sleep_until(begin);
     if (setup->serving_request_millis) {
       compute(setup->neighbour_ms / 2.0, false); // two threads share each CPU
@@ -201,6 +209,11 @@ static int compare_due(const void *a, const void *b) {
   return (difference > 0) - (difference < 0);
 }
 
+static double arrival_time(const struct setup *setup, const struct work *work, int arrival) {
+  if (work->per_second == ONCE) return RARE_BURST_AT + drand48();
+  return work->per_second < 1 ? (arrival + 0.6 * drand48()) / work->per_second : length_of(setup) * drand48();
+}
+
 // The same seed gives the same tasks.
 static void plan_tasks(const struct setup *setup) {
   memset(run, 0, sizeof *run);
@@ -208,8 +221,9 @@ static void plan_tasks(const struct setup *setup) {
   sem_init(&run->others.ready, true, 0);
   srand48(setup->seed);
   for (const struct work *work = setup->load->kinds; work < setup->load->kinds + KINDS; work++) {
-    for (int arrival = 0; arrival < floor(work->per_second * SECONDS); arrival++) {
-      double due = work->per_second < 1 ? (arrival + 0.6 * drand48()) / work->per_second : SECONDS * drand48();
+    int arrivals = work->per_second == ONCE ? 1 : floor(work->per_second * length_of(setup));
+    for (int arrival = 0; arrival < arrivals; arrival++) {
+      double due = arrival_time(setup, work, arrival);
       for (int i = 0; i < work->tasks; i++) run->tasks[run->count++] = (struct task){work, due + work->spread_ms / 1e3 * drand48(), 0};
     }
   }
@@ -232,8 +246,8 @@ static void read_stat(const char *path, long *into) {
 }
 
 // Every 100 ms, until all tasks are done. The kernel averages pressure at each read, so that is read once a second, as the agent does.
-static void take_samples(void) {
-  for (sample_count = 0; sample_count < MAX_SAMPLES && (sample_count <= 10 * SECONDS || sample_count % 10 != 1 || run->done < run->count); sample_count++) {
+static void take_samples(const struct setup *setup) {
+  for (sample_count = 0; sample_count < most_samples(setup) && (sample_count <= 10 * length_of(setup) || sample_count % 10 != 1 || run->done < run->count); sample_count++) {
     sleep_until(run->start + sample_count / 10.0);
     long *row = samples[sample_count];
     if (sample_count) memcpy(row, samples[sample_count - 1], sizeof samples[0]);
@@ -268,6 +282,7 @@ static void print_run(const struct setup *setup) {
   printf("{\"server\":\"model\",\"shape\":\"%s\",\"seed\":%ld,\"cpus\":%ld,\"level\":\"both\"", setup->load->name, setup->seed,
          sysconf(_SC_NPROCESSORS_ONLN));
   printf(",\"quota_usec\":%ld,\"burst_usec\":%ld", setup->limit_millis ? 100 * setup->limit_millis : -1, 100 * setup->burst_millis);
+  if (setup->every_seconds) printf(",\"every_seconds\":%ld", setup->every_seconds);
   if (setup->neighbour_ms) printf(",\"request_millis\":%ld,\"neighbour_busy_ms\":%ld", setup->request_millis, setup->neighbour_ms);
   if (setup->neighbour_limit_millis) printf(",\"neighbour_limit_millis\":%ld", setup->neighbour_limit_millis);
   if (setup->serving_request_millis) {
@@ -280,7 +295,7 @@ static void print_run(const struct setup *setup) {
   const char *separator = "";
   for (struct task *task = run->tasks; task < run->tasks + run->count; task++) {
     if (task->work->role != REQUEST) continue;
-    double latency = task->latency > 0 ? task->latency : MAX_SAMPLES / 10.0 - task->due; // not answered in time
+    double latency = task->latency > 0 ? task->latency : most_samples(setup) / 10.0 - task->due; // not answered in time
     printf("%s[%.3f,%.1f]", separator, task->due, 1e3 * latency);
     separator = ",";
   }
@@ -306,7 +321,7 @@ static struct setup parse(const char *line) {
   for (const struct load *load = LOADS; load < LOADS + sizeof LOADS / sizeof *LOADS; load++) {
     if (strlen(load->name) != length || strncmp(load->name, line, length) != 0) continue;
     return (struct setup){load, option(line, ","), option(line, ",limit="), option(line, ",burst="), option(line, ",request="), option(line, ",neighbour="),
-                          option(line, ",neighbour-limit="), option(line, ",serving-request=")};
+                          option(line, ",neighbour-limit="), option(line, ",serving-request="), fmin(option(line, ",every="), MAX_SECONDS)};
   }
   fprintf(stderr, "model-loads.h has no load for the case %s", line);
   exit(1);
@@ -319,7 +334,7 @@ static void record(struct setup setup) {
   pid_t neighbour = start_neighbour(&setup), server = start_server(&setup);
   pthread_t client;
   pthread_create(&client, NULL, send_tasks, NULL);
-  take_samples();
+  take_samples(&setup);
   pthread_join(client, NULL);
   stop(server);
   stop(neighbour);

@@ -85,13 +85,13 @@ def send(address, requests, seconds, sample):
 
 def measure(address, requests, pod, container):
     latencies, samples = send(
-        address, requests, loads.SECONDS, lambda: container.counters() + pod.counters() + [container.stalled_micros()])
+        address, requests, loads.SECONDS, lambda: container.counters() + container.pressure_micros() + pod.counters() + [container.stalled_micros()])
     rows = [[value - first for value, first in zip(sample, samples[0])] for sample in samples[1:]]
     return {
         'requests': [[round(due, 3), latency] for (due, _), latency in zip(requests, latencies)],
-        'counters': [row[:4] for row in rows],
-        'pod_counters': [row[4:8] for row in rows],
-        'stalled_usec': [row[8] for row in rows],
+        'counters': [row[:6] for row in rows],
+        'pod_counters': [row[6:10] for row in rows],
+        'stalled_usec': [row[10] for row in rows],
     }
 
 

@@ -22,7 +22,8 @@ final class OomBars {
         String before = beforeBar(Ooms.OF_NODES);
         String afterReset = now + " and " + before;
         String ofNewNode = now + " - " + Ooms.over("min", Ooms.OF_NODES, BAR);
-        return "(" + String.join(" or ", Counters.rise(now, before), afterReset, ofNewNode) + ") > 0";
+        return "max by (@node, cause) (" + String.join(" or ", Counters.rise(now, before), afterReset, ofNewNode)
+                + ") > 0";
     }
 
     /** By container and cause, including OOMs that belong to no container. */
@@ -40,8 +41,8 @@ final class OomBars {
                 afterReset,
                 ofNewSeries,
                 fresh + " > bool 0");
-        return "(" + counted + (source == Ooms.RECORDED ? " or on (@container, cause) " + withoutRules() : "")
-                + ") > 0";
+        return "max by (@container, cause) (" + counted
+                + (source == Ooms.RECORDED ? " or on (@container, cause) " + withoutRules() : "") + ") > 0";
     }
 
     /** Counts the timestamps, which miss all but the last OOM between two scrapes. With the rules, they would come a bar before the counter. */

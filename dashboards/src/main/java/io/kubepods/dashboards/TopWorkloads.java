@@ -4,8 +4,8 @@ import static io.kubepods.dashboards.Column.value;
 
 /** The ten workloads with the most throttling and the most OOM kills in the time range, including their deleted pods. */
 final class TopWorkloads {
-    /** A week of single scrapes would be too many samples. */
-    private static final String SAMPLED = "[$__range:5m]";
+    /** A week of single scrapes would be too many samples. With five minutes, a CronJob could always run between two of them. */
+    private static final String SAMPLED = "[$__range:4m]";
 
     private static final String WORST_REPLICA = "max by (@workload) (max by (@pod) (" + WorstGraphs.THROTTLED
             + ") * on (@pod) group_left (workload_kind, workload) topk by (@pod) (1, kubepods_pod_info{@}))";
@@ -21,7 +21,7 @@ final class TopWorkloads {
 
     static final Table THROTTLED = table(
                     "Workloads with the most throttling",
-                    "The throttle ratio of the worst replica, averaged over the time range from one sample in five minutes."
+                    "The throttle ratio of the worst replica, averaged over the time range from one sample in four minutes."
                             + " Time without throttling counts as 0. A high ratio alone does no harm: the open alerts have the limits to raise.",
                     value(
                             "Throttle ratio",

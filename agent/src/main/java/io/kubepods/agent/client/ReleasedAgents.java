@@ -75,7 +75,7 @@ final class ReleasedAgents {
         notChecked.add(
                 isOfFirst
                         ? "throttling, ends and recommended resources (this older agent has some of them in top and incidents)"
-                        : "other ends than OOM kills, and recommended resources (this older agent may get them wrong)");
+                        : "other terminations than OOM kills, and recommended resources (this older agent may get them wrong)");
         return FIRST_TWO;
     }
 

@@ -75,7 +75,7 @@ public final class PodSearch {
             Instant dropped = parts.length < 2 ? null : PodReporter.droppedUntil(parts[0], parts[1], terminations);
             if (dropped != null) {
                 throw new NotFoundException(
-                        "There is no known pod " + asked + " on this node. An abnormal end up to "
+                        "There is no known pod " + asked + " on this node. An abnormal termination up to "
                                 + dropped.truncatedTo(ChronoUnit.SECONDS)
                                 + " may be missing: the agent had too many, and dropped some.",
                         null,

@@ -32,8 +32,8 @@ final class IncidentCollector {
     private static final int MAX_NAMESPACES = 10;
 
     private static final String RETENTION =
-            "Older incidents may be missing. An agent keeps 100 OOM kills and five ends of each container,"
-                    + " forgets other ends three days after the pod, and needs its state file to survive a restart.";
+            "Older incidents may be missing. An agent keeps 100 OOM kills and five terminations of each container,"
+                    + " forgets other terminations three days after the pod, and needs its state file to survive a restart.";
 
     private static final String RETENTION_OF_KUBERNETES =
             "Kubernetes keeps only a container's last terminations, and forgets those of deleted pods.";
@@ -68,8 +68,8 @@ final class IncidentCollector {
                 : selection.askNodes(sources.agents(), question);
         coverage = new StatusCollector(sources, selection, objects).collect(objects.withNodes(coverage), false);
         if (oldAgents.get() > 0) {
-            coverage = coverage.with(
-                    "Older agents know OOM kills, but no other ends: " + oldAgents + " of " + coverage.nodes() + ".");
+            coverage = coverage.with("Older agents know OOM kills, but no other terminations: " + oldAgents + " of "
+                    + coverage.nodes() + ".");
         }
         if (unnamed.get() > 0) {
             coverage = coverage.with("Incidents whose pod has no known name: " + unnamed + ". -A shows them.");

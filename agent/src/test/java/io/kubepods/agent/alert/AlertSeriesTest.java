@@ -182,6 +182,20 @@ class AlertSeriesTest {
     }
 
     @Test
+    void theValueToSetStaysBetweenRareDelays() throws IOException {
+        node.repeat(8, 9 * MINUTE, () -> api.throttle(14));
+
+        assertEquals(
+                List.of(0.8),
+                node.scrapes.stream()
+                        .flatMap(scrape -> Exposition.of(scrape, "kubepods_alert_recommended_cores").stream())
+                        .map(Exposition.Sample::value)
+                        .distinct()
+                        .toList());
+        assertTrue(node.explain("api-0").contains("limits.cpu from 200m to 800m"), node.explain("api-0"));
+    }
+
+    @Test
     void aShortDelayEveryNineMinutesDoesNotAlert() throws IOException {
         node.repeat(8, 9 * MINUTE, () -> api.throttle(4));
 

@@ -7,12 +7,16 @@ public final class DelayHistory {
     /** A shorter delay is no reason for a higher limit. */
     private static final double SLIGHT_SECONDS = 0.04;
 
+    /** From this length on, a delay can alert even if it is rare. The lowest threshold is 100 ms. */
+    private static final double RARE_SECONDS = DelayedMinutes.LONG * 0.1;
+
     private static final double LONG_SECONDS = 5;
 
     final DelayEstimator estimator;
     private final RecentMaxima lastMinute = new RecentMaxima(13, Duration.ofSeconds(5));
     private final RecentMaxima minutes = new RecentMaxima(Delay.RARE_MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima burstCores = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
+    private final RecentMaxima rareBurstCores = new RecentMaxima(Delay.RARE_MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima coresOfLastMinute = new RecentMaxima(2, Duration.ofMinutes(1));
     private long now;
     private boolean isAtLimit;
@@ -60,6 +64,9 @@ public final class DelayHistory {
         if (pendingSeconds >= SLIGHT_SECONDS && pendingCores > 0) {
             burstCores.add(now, pendingCores);
         }
+        if (pendingSeconds >= RARE_SECONDS && pendingCores > 0) {
+            rareBurstCores.add(now, pendingCores);
+        }
     }
 
     /** True if a long streak has ended in the last minute. The current one will then probably end too. */
@@ -76,7 +83,8 @@ public final class DelayHistory {
 
     /** The limit that its recurring bursts need; 0 if none was delayed. */
     public double burstCores() {
-        return burstCores.recurring(now);
+        double frequent = burstCores.recurring(now);
+        return frequent > 0 ? frequent : rareBurstCores.recurring(now);
     }
 
     /** The limit that its largest burst of the last minute or two needed, also during its start; 0 if none was delayed. */

@@ -75,6 +75,36 @@ class PrometheusReceiversLiveTest {
         }
     }
 
+    @ParameterizedTest(name = "route {index}")
+    @MethodSource("routes")
+    void theTitleHasTheClusterAndAWorkloadThatStillWaits(String route) throws Exception {
+        try (RunningAlertmanager alertmanager = new RunningAlertmanager(directory, route, "1s", "1s", "4h")) {
+            alertmanager.post(List.of(waiting("a-fixed"), waiting("b-waiting")), List.of());
+            assertEquals(
+                    "[prod] a-fixed",
+                    alertmanager.messages.take().at("/attachments/0/title").asString());
+
+            alertmanager.post(List.of(), List.of(waiting("a-fixed")));
+            JsonNode message = alertmanager.messages.take().at("/attachments/0");
+            assertEquals("[prod] b-waiting", message.path("title").asString());
+            assertEquals("warning", message.path("color").asString());
+        }
+    }
+
+    private static Map<String, String> waiting(String workload) {
+        return Map.of(
+                "alertname",
+                "KubepodsCpuContention",
+                "severity",
+                "warning",
+                "cluster",
+                "prod",
+                "namespace",
+                "shop",
+                "workload",
+                workload);
+    }
+
     @Test
     void theProxiesOfAMeshAreOneMessageToThePlatformTeam() throws Exception {
         try (RunningAlertmanager alertmanager =

@@ -107,14 +107,19 @@ public final class RunningAlertmanager implements AutoCloseable {
             throws IOException {
         Instant now = Instant.now();
         List<Object> alerts = new ArrayList<>();
-        firing.forEach(each -> alerts.add(
-                Map.of("labels", each, "endsAt", now.plusSeconds(3_600).toString())));
-        resolved.forEach(each -> alerts.add(Map.of("labels", each, "endsAt", now.toString())));
+        firing.forEach(each -> alerts.add(alert(each, now.plusSeconds(3_600))));
+        resolved.forEach(each -> alerts.add(alert(each, now)));
         URLConnection request = URI.create(url() + "/api/v2/alerts").toURL().openConnection();
         request.setDoOutput(true);
         request.setRequestProperty("Content-Type", "application/json");
         JsonMapper.shared().writeValue(request.getOutputStream(), alerts);
         request.getInputStream().close();
+    }
+
+    /** Its summary is the name of the workload. */
+    private static Object alert(Map<String, String> labels, Instant end) {
+        Map<String, String> annotations = Map.of("summary", labels.getOrDefault("workload", ""), "description", "");
+        return Map.of("labels", labels, "annotations", annotations, "endsAt", end.toString());
     }
 
     void silence(String matcher) throws IOException, InterruptedException {

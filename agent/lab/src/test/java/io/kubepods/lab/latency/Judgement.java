@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the real agent says after it has watched the counters of a run, repeated for 15 minutes.
+ * What the real agent says after it has watched the counters of a run, repeated for 15 minutes. It watches rare bursts for two hours.
  *
  * @param estimate the gauge of the delay by a limit; NaN without a series
  * @param contentionEstimate the gauge of the delay by other work
@@ -67,6 +67,13 @@ record Judgement(
         return !alerts.isEmpty();
     }
 
+    /** True if it has alerts, and they blame only what has caused the delay: the neighbour, or else the limit. */
+    boolean hasRightCause() {
+        return hasAlert()
+                && alerts.values().stream()
+                        .allMatch(each -> each.alert().equals(Alert.THROTTLED.label()) != run.hasNeighbour());
+    }
+
     /** True if an alert or a problem asks for a higher limit. */
     boolean blamesLimit() {
         return alerts.values().stream().anyMatch(each -> each.alert().equals(Alert.THROTTLED.label()))
@@ -100,7 +107,7 @@ record Judgement(
                 })
                 .build(Fixtures.pods(node.root))) {
             Map<String, AlertLabels> alerts = new TreeMap<>();
-            boolean hasWarned = watch(node, sampler, tick, alerts);
+            boolean hasWarned = watch(node, sampler, tick, run.everySeconds() > 0 ? 8 * STEPS : STEPS, alerts);
             ContainerCpu cpu = sampler.sample(model -> Objects.requireNonNull(model.findPod(PlainNode.uid(1)))
                     .containers()
                     .get(0)
@@ -121,10 +128,10 @@ record Judgement(
     }
 
     private static boolean watch(
-            SimulatedNode node, NodeSampler sampler, Duration tick, Map<String, AlertLabels> alerts) {
+            SimulatedNode node, NodeSampler sampler, Duration tick, int steps, Map<String, AlertLabels> alerts) {
         boolean hasWarned = false;
         long sampleAt = 0;
-        for (int step = 0; step <= STEPS; step++) {
+        for (int step = 0; step <= steps; step++) {
             node.clock.advance(STEP);
             if (step % tick.dividedBy(STEP) == 0) {
                 sampler.tick();
@@ -201,21 +208,21 @@ record Judgement(
     private static @Nullable String counters(Run run, KernelFile file, int step) {
         String path = file.toString();
         if (path.endsWith(CONTAINER + "/cpu.stat.local") && run.line().has("stalled_usec")) {
-            return "throttled_usec " + repeated(run, run.line().get("stalled_usec"), step, "") + "\n";
+            return "throttled_usec " + run.repeated(run.line().get("stalled_usec"), step, "") + "\n";
         }
         if (run.hasPressure()) {
             if (path.endsWith("/cgroup/cpu.pressure")) {
-                return pressure(repeated(run, run.line().get("node_some_usec"), step, ""), 0);
+                return pressure(run.repeated(run.line().get("node_some_usec"), step, ""), 0);
             } else if (path.endsWith(CONTAINER + "/cpu.pressure")) {
                 JsonNode counters = run.line().get("counters");
-                return pressure(repeated(run, counters, step, "/4"), repeated(run, counters, step, "/5"));
+                return pressure(run.repeated(counters, step, "/4"), run.repeated(counters, step, "/5"));
             } else if (path.endsWith(NEIGHBOUR + "/cpu.pressure")) {
                 JsonNode own = run.line().get("neighbour_pressure");
                 return own == null
                         ? pressure(0, 0)
-                        : pressure(repeated(run, own, step, "/0"), repeated(run, own, step, "/1"));
+                        : pressure(run.repeated(own, step, "/0"), run.repeated(own, step, "/1"));
             } else if (path.endsWith(NEIGHBOUR + "/cpu.stat")) {
-                return PlainNode.cpuStat(repeated(run, run.line().get("neighbour_usage_usec"), step, ""), 0, 0, 0);
+                return PlainNode.cpuStat(run.repeated(run.line().get("neighbour_usage_usec"), step, ""), 0, 0, 0);
             }
         }
         JsonNode rows = path.endsWith(POD + "/cpu.stat") ? run.line().get("pod_counters") : null;
@@ -223,21 +230,14 @@ record Judgement(
         return rows == null
                 ? null
                 : PlainNode.cpuStat(
-                        repeated(run, rows, step, "/0"),
-                        repeated(run, rows, step, "/1"),
-                        repeated(run, rows, step, "/2"),
-                        repeated(run, rows, step, "/3"));
+                        run.repeated(rows, step, "/0"),
+                        run.repeated(rows, step, "/1"),
+                        run.repeated(rows, step, "/2"),
+                        run.repeated(rows, step, "/3"));
     }
 
     private static String pressure(long some, long full) {
         String averages = " avg10=0.00 avg60=0.00 avg300=0.00 total=";
         return "some" + averages + some + "\nfull" + averages + full + "\n";
-    }
-
-    /** Repeats whole seconds, so that ticks keep step with the recorded reads of the pressure. */
-    private static long repeated(Run run, JsonNode rows, int step, String column) {
-        int length = rows.size() - (run.hasPressure() ? rows.size() % 10 : 0);
-        return step / length * rows.get(length - 1).at(column).asLong()
-                + rows.get(step % length).at(column).asLong();
     }
 }

@@ -142,16 +142,21 @@ class LatencyBenchmark {
         printAlerts(judged);
     }
 
+    /** Compares the agent with two rules that need none. */
     static void printAlerts(List<Judgement> judged) {
-        Predicate<Judgement> isHurt = each -> each.run().delay() >= HURT;
-        Predicate<Judgement> isUnhurt = each -> each.run().delay() < UNHURT;
-        Predicate<Judgement> byRatio = each -> each.run().exceedsUsualRatio();
+        printAlerts("from 200 ms", judged, each -> each.run().delay() >= HURT);
+        printAlerts("under 100 ms", judged, each -> each.run().delay() < UNHURT);
+        System.out.println(
+                "Alerts with only the right cause: " + share(judged, Judgement::hasAlert, Judgement::hasRightCause));
+    }
+
+    private static void printAlerts(String delays, List<Judgement> judged, Predicate<Judgement> among) {
         System.out.printf(
-                "Alerts from 200 ms: %s, by a ratio of 25 %%: %s. Under 100 ms: %s, by that ratio: %s%n",
-                share(judged, isHurt, Judgement::hasAlert),
-                share(judged, isHurt, byRatio),
-                share(judged, isUnhurt, Judgement::hasAlert),
-                share(judged, isUnhurt, byRatio));
+                "Alerts %s: the agent %s, a ratio of 25 %% %s, the kubelet's pressure of 5 %% %s%n",
+                delays,
+                share(judged, among, Judgement::hasAlert),
+                share(judged, among, each -> each.run().exceedsUsualRatio()),
+                share(judged, among, each -> each.run().exceedsKubeletPressure()));
     }
 
     static String share(List<Judgement> all, Predicate<Judgement> among, Predicate<Judgement> counted) {

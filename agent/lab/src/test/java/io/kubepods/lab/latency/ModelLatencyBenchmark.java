@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tries the agent's delays and recommendations on models of servers with many CPUs. The system properties are {@code latency.seed}, {@code
@@ -38,6 +40,8 @@ class ModelLatencyBenchmark {
 
     private static final String WITH_NEIGHBOURS = "web,collector,fan-out,sidecar,event-loop,thumbnails,consumer";
     private static final String WITH_LIMITS = WITH_NEIGHBOURS + ",many-queries,spikes,compaction,scraped";
+
+    private static final String WITH_RARE_BURSTS = "rare-rush,rare-report,steady";
 
     /** A limit is enough if it delays no request by this many seconds. */
     private static final double CURED = 0.05;
@@ -55,6 +59,12 @@ class ModelLatencyBenchmark {
             new Case(0, 2_000, 1_000),
             new Case(0, 100, 1_000).withServingRequest(8_000),
             new Case(0, 100, 3_000).withServingRequest(1_000));
+
+    /** The last of each list should be harmless. */
+    private static final List<Case> RARE_LIMITS = List.of(Case.limit(400), Case.limit(1_000), Case.limit(3_000));
+
+    private static final List<Case> RARE_NEIGHBOURS =
+            List.of(new Case(0, 50, 600), new Case(0, 100, 2_000), new Case(0, 2_000, 1_500));
 
     /** One for each CPU of this machine. */
     private static final BlockingQueue<ModelGuest> GUESTS = Stream.generate(() -> new ModelGuest(CPUS))
@@ -89,7 +99,7 @@ class ModelLatencyBenchmark {
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void limits() throws Exception {
-        List<Trial> all = onEach(WITH_LIMITS, this::limits);
+        List<Trial> all = onEach(WITH_LIMITS, 0, this::limits);
         List<Judgement> judged = all.stream().map(Trial::agent).toList();
         List<Trial> raised =
                 all.stream().filter(each -> each.agent.run().delay() >= CURED).toList();
@@ -110,7 +120,7 @@ class ModelLatencyBenchmark {
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void neighbours() throws Exception {
-        List<Trial> all = onEach(WITH_NEIGHBOURS, this::neighbours);
+        List<Trial> all = onEach(WITH_NEIGHBOURS, 0, this::neighbours);
         List<Judgement> judged = all.stream().map(Trial::agent).toList();
         List<Trial> alerted = all.stream().filter(each -> each.agent.hasAlert()).toList();
         print("alerted from 300 ms", share(judged, each -> each.run().delay() >= 0.3, Judgement::hasAlert));
@@ -148,6 +158,30 @@ class ModelLatencyBenchmark {
         print(
                 "following the alert halves the delay",
                 count(alerted, each -> each.cured.delay() <= each.agent.run().delay() / 2));
+        LatencyBenchmark.printAlerts(judged);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {60, 120, 300, 600})
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
+    void rareBursts(int everySeconds) throws Exception {
+        List<Trial> all = onEach(WITH_RARE_BURSTS, everySeconds, this::rareBursts);
+        for (boolean hasNeighbour : List.of(false, true)) {
+            System.out.println("Every " + everySeconds + " s, " + (hasNeighbour ? "a neighbour" : "a limit") + ":");
+            LatencyBenchmark.printAlerts(all.stream()
+                    .map(Trial::agent)
+                    .filter(each -> each.run().hasNeighbour() == hasNeighbour)
+                    .toList());
+        }
+    }
+
+    private List<Trial> rareBursts(ModelServer server) throws IOException {
+        List<Trial> trials = new ArrayList<>();
+        for (Case each : server.load.equals("steady") ? RARE_NEIGHBOURS : RARE_LIMITS) {
+            Run run = server.run(each);
+            trials.add(new Trial(Judgement.of(run, TICK, directory), 0, run));
+        }
+        return trials;
     }
 
     /** Tries three limits between the average use and what is enough. */
@@ -233,12 +267,12 @@ class ModelLatencyBenchmark {
         return server.run(Case.of(agent.run()).withAdvice(agent.advisedMillis()));
     }
 
-    private static List<Trial> onEach(String loads, Experiment experiment) throws Exception {
+    private static List<Trial> onEach(String loads, int everySeconds, Experiment experiment) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(GUESTS.size());
         try {
             List<Future<List<Trial>>> results = Stream.of(
                             System.getProperty("latency.loads", loads).split(",", -1))
-                    .<Callable<List<Trial>>>map(load -> () -> onFreeGuest(load, experiment))
+                    .<Callable<List<Trial>>>map(load -> () -> onFreeGuest(load, everySeconds, experiment))
                     .map(threads::submit)
                     .toList();
             List<Trial> all = new ArrayList<>();
@@ -252,11 +286,11 @@ class ModelLatencyBenchmark {
         }
     }
 
-    private static List<Trial> onFreeGuest(String load, Experiment experiment)
+    private static List<Trial> onFreeGuest(String load, int everySeconds, Experiment experiment)
             throws IOException, InterruptedException {
         ModelGuest guest = GUESTS.take();
         try {
-            return experiment.run(new ModelServer(load, SEED, guest));
+            return experiment.run(new ModelServer(load, SEED, guest, everySeconds));
         } finally {
             GUESTS.add(guest);
         }

@@ -10,9 +10,10 @@ import tools.jackson.databind.JsonNode;
 
 /** The runs of one load of {@code agent/lab/latency/record-model}. It records those that its file in {@code target} lacks. */
 final class ModelServer {
-    private final String load;
+    final String load;
     private final long seed;
     private final ModelGuest guest;
+    private final int everySeconds;
     private final Path file;
 
     /**
@@ -65,11 +66,14 @@ final class ModelServer {
         }
     }
 
-    ModelServer(String load, long seed, ModelGuest guest) {
+    /** @param everySeconds the length of runs with a single burst; 0 for the usual runs */
+    ModelServer(String load, long seed, ModelGuest guest, int everySeconds) {
         this.load = load;
         this.seed = seed;
         this.guest = guest;
-        file = Path.of("target/model-" + guest.cpus + "-" + seed + "-" + load + ".jsonl");
+        this.everySeconds = everySeconds;
+        String suffix = everySeconds == 0 ? "" : "-" + everySeconds;
+        file = Path.of("target/model-" + guest.cpus + "-" + seed + "-" + load + suffix + ".jsonl");
     }
 
     /** The average use without a limit and without a neighbour, in millicores. */
@@ -99,14 +103,15 @@ final class ModelServer {
     private void record(Case wanted) throws IOException {
         String line = guest.record(String.format(
                 Locale.ROOT,
-                "%s,%d,limit=%d,request=%d,neighbour=%d,neighbour-limit=%d,serving-request=%d",
+                "%s,%d,limit=%d,request=%d,neighbour=%d,neighbour-limit=%d,serving-request=%d,every=%d",
                 load,
                 seed,
                 wanted.limitMillis,
                 wanted.requestMillis,
                 wanted.neighbourMillis,
                 wanted.neighbourLimitMillis,
-                wanted.servingRequestMillis));
+                wanted.servingRequestMillis,
+                everySeconds));
         Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 }

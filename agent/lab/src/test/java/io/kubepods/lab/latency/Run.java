@@ -23,6 +23,9 @@ import tools.jackson.databind.ObjectMapper;
  * @param delay the most seconds that one request took longer than in the undisturbed run
  */
 record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
+    private static final long STEP_MICROS = 100_000;
+    private static final int WINDOW_STEPS = 3_000;
+
     /** @param level the cgroup with the limit: container, pod or both */
     record Setup(String server, String shape, long seed, int cpus, String level, long periodMicros) {
         /** The argument of {@code record}. */
@@ -77,10 +80,35 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
                 .orElseThrow();
     }
 
-    /** True if kubernetes-mixin's CPUThrottlingHigh would fire. It reads the counters of the container. */
+    /** True if kubernetes-mixin's CPUThrottlingHigh would fire, but for its waiting time. It reads the counters of the container. */
     boolean exceedsUsualRatio() {
-        JsonNode last = line.get("counters").get(line.get("counters").size() - 1);
-        return last.get(2).asLong() > 0.25 * last.get(1).asLong();
+        return windows().anyMatch(step -> riseInWindow(step, "/2") > 0.25 * riseInWindow(step, "/1"));
+    }
+
+    /** True if {@code rate(container_pressure_cpu_stalled_seconds_total[5m]) > 0.05} holds at any time. The kubelet exports that series. */
+    boolean exceedsKubeletPressure() {
+        return windows().anyMatch(step -> riseInWindow(step, "/5") > 0.05 * WINDOW_STEPS * STEP_MICROS);
+    }
+
+    private IntStream windows() {
+        return IntStream.range(0, line.get("counters").size());
+    }
+
+    private long riseInWindow(int step, String column) {
+        JsonNode rows = line.get("counters");
+        return repeated(rows, step + WINDOW_STEPS, column) - repeated(rows, step, column);
+    }
+
+    /** Returns a counter after this many steps of 100 ms, with the run in a loop. It repeats whole seconds, because the pressure was read at those. */
+    long repeated(JsonNode rows, int step, String column) {
+        int length = rows.size() - (hasPressure() ? rows.size() % 10 : 0);
+        return step / length * rows.get(length - 1).at(column).asLong()
+                + rows.get(step % length).at(column).asLong();
+    }
+
+    /** The seconds between two rare bursts; 0 for other runs. */
+    int everySeconds() {
+        return line.path("every_seconds").asInt(0);
     }
 
     long limitMillis() {
@@ -124,6 +152,7 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
                         + "m, neighbour " + neighbourMillis() + " ms"
                         + (servingRequestMillis() > 0 ? " as a server" : "")
                 : limitMillis() + "m";
-        return setup.with(resources) + " on " + setup.cpus + " CPUs";
+        return setup.with(resources) + " on " + setup.cpus + " CPUs"
+                + (everySeconds() > 0 ? ", every " + everySeconds() + " s" : "");
     }
 }

@@ -33,7 +33,7 @@ class ClusterLiveTest {
 
     @Test
     void theCommandInAnAlertNamesTheCause() throws IOException {
-        assertTrue(lab.text("cause").matches("(?s)Pod lab/first on node .*OOM.* 32Mi.*"), lab.text("cause"));
+        assertTrue(lab.text("cause").matches("(?s).*Pod lab/first on node .*OOM.* 32Mi.*"), lab.text("cause"));
     }
 
     @Test
@@ -67,10 +67,11 @@ class ClusterLiveTest {
     @Test
     void theRulesByWorkloadReportBothKillsWithTheirLimit() throws IOException {
         assertEquals(
-                List.of("first 32Mi", "meanwhile 32Mi"),
+                List.of("* first 32Mi", "* meanwhile 32Mi"),
                 json("upgraded/alerts").findValues("metric").stream()
                         .filter(labels -> labels.path("alert").asString("").equals("oom"))
                         .map(labels -> labels.path("workload").asString() + " "
+                                + labels.path("container").asString() + " "
                                 + labels.path("limit").asString(""))
                         .filter(alert -> !alert.startsWith(
                                 "old ")) // it alerts if it was killed in the minute before the installation

@@ -167,7 +167,7 @@ class PrometheusDashboardsLiveTest {
 
     private static String filledIn(String expression, Map<String, String> variables) {
         // A second stands for a day. PrometheusWeekLiveTest has real days.
-        String filled = expression.replaceAll(":(15s|1m|5m)]", ":1s]").replaceAll(">= (86400|85800)", ">= 1");
+        String filled = expression.replaceAll(":(15s|1m|4m)]", ":1s]").replaceAll(">= (86400|85800)", ">= 1");
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             filled = filled.replace("$" + variable.getKey(), variable.getValue());
         }

@@ -34,8 +34,8 @@ class PrometheusQueriesLiveTest {
                         new RunningPrometheus(directory, RunningPrometheus.EACH_SECOND + jobs.formatted(demo.port()))) {
             prometheus.awaitScrapes(5);
             for (String query : queries) {
-                // A second stands for five minutes. PrometheusTopWorkloadsLiveTest has a real week.
-                assertNotEquals("", prometheus.query(query.replace("[7d:5m]", "[1m:1s]")), query);
+                // A minute stands for the week. PrometheusTopWorkloadsLiveTest checks the results.
+                assertNotEquals("", prometheus.query(query.replaceAll("\\[7d:\\dm]", "[1m:1s]")), query);
             }
             String throttled = queries.stream()
                     .filter(query -> query.contains("_problem"))
@@ -45,12 +45,6 @@ class PrometheusQueriesLiveTest {
                     "3",
                     prometheus.query("count(group by (pod) (" + throttled
                             + ") and on (pod) kubepods_pod_info{workload=~'pricing|invoices|suggest'})"));
-            String byWorkload = queries.stream()
-                    .filter(query -> query.contains("oom_incidents"))
-                    .findFirst()
-                    .orElseThrow();
-            assertEquals(
-                    "0", prometheus.query("sum(" + byWorkload + ") - sum(kubepods_container_oom_incidents_total)"));
         }
     }
 }

@@ -15,9 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 class PrometheusTopWorkloadsLiveTest {
     /**
      * A day stands for the week, because promtool loads only 10,000 samples. The worker is always at its limit, so it has no delay. The API's first pod is killed four times and replaced in the
-     * middle of the day, and its second pod is killed once.
+     * middle of the day, and its second pod is killed once. The database is killed three times, and three times more after it was created again.
      */
-    private static final String WEEK = """
+    private static final String WEEK =
+            """
             tests:
               - interval: 5m
                 input_series:
@@ -34,8 +35,13 @@ class PrometheusTopWorkloadsLiveTest {
                   - {series: 'namespace_pod_container:kubepods_oom_incidents:nonzero{%2$s}', values: *new}
                   - {series: 'kubepods_container_oom_last_timestamp_seconds{%1$s}', values: _x50 14990x9 17990x95 stale}
                   - {series: 'kubepods_container_oom_last_timestamp_seconds{%2$s}', values: _x200 59990x100}
+                  - {series: 'kubepods_pod_info{instance="b", namespace="shop", pod="db-0", workload="db"}', values: 1x300}
+                  - {series: 'kubepods_slice_oom_incidents_total{instance="b", slice="kubepods", cause="container_limit"}', values: 0x19 1 2 3x77 4 5 6x198}
+                  - {series: 'kubepods_container_oom_incidents_total{%3$s}', values: &db _x20 1 2 3x30 stale _x46 1 2 3x198}
+                  - {series: 'namespace_pod_container:kubepods_oom_incidents:nonzero{%3$s}', values: *db}
+                  - {series: 'kubepods_container_oom_last_timestamp_seconds{%3$s}', values: _x20 5990 6290 6590x30 stale _x46 29990 30290 30590x198}
                 promql_expr_test:
-            """.formatted(killed("api-old"), killed("api-new"));
+            """.formatted(killed("api-old"), killed("api-new"), killed("db-0").replace("\"a\"", "\"b\""));
 
     @TempDir
     Path directory;
@@ -49,7 +55,7 @@ class PrometheusTopWorkloadsLiveTest {
         }
         for (String query : Stream.of(panel("Workloads with the most OOM kills"), inManual("oom_incidents"))
                 .toList()) {
-            test.append(expect(query, sample("api", 5)));
+            test.append(expect(query, sample("api", 5) + ", " + sample("db", 6)));
         }
         Path file = Files.writeString(directory.resolve("test.yaml"), test);
         Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
@@ -65,7 +71,7 @@ class PrometheusTopWorkloadsLiveTest {
 
     private static String expect(String query, String samples) {
         return "      - {expr: '%s', eval_time: 25h, exp_samples: [%s]}\n"
-                .formatted(query.replace('\n', ' ').replace("7d", "1d").replace("2016", "288"), samples);
+                .formatted(query.replace('\n', ' ').replace("7d", "1d").replace("2520", "360"), samples);
     }
 
     private static String panel(String title) {
