@@ -121,7 +121,7 @@ class PrometheusIntervalsLiveTest {
             scrapes.add(series("kubepods_slice_oom_incidents_total", slice), second, 40 + past.length);
             if (past.length > 0) {
                 scrapes.add(series("kubepods_container_oom_incidents_total", container), second, past.length);
-                long last = BEGIN + past[past.length - 1];
+                double last = (double) (BEGIN + past[past.length - 1]);
                 scrapes.add(series("kubepods_container_oom_last_timestamp_seconds", container), second, last);
             }
         }
