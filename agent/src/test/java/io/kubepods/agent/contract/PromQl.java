@@ -19,6 +19,7 @@ record PromQl(List<Selector> selectors, Set<String> grouping) {
 
     private static final Pattern STRING = Pattern.compile("\"[^\"]*\"");
     private static final Pattern RANGE = Pattern.compile("\\[[^]]*]| offset [$\\w]+");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\w+");
     private static final Pattern GROUPING =
             Pattern.compile("\\b(?:by|without|on|ignoring|group_left|group_right)\\s*\\(([^)]*)\\)");
     private static final Pattern SELECTOR = Pattern.compile("\\b([a-zA-Z_:][\\w:]*)(?:\\{([^}]*)}|(?![\\w:]|\\s*\\())");
@@ -39,6 +40,7 @@ record PromQl(List<Selector> selectors, Set<String> grouping) {
 
     static PromQl of(String expression) {
         String rest = RANGE.matcher(STRING.matcher(expression).replaceAll("")).replaceAll("");
+        rest = VARIABLE.matcher(rest).replaceAll("1");
         Set<String> grouping = GROUPING.matcher(rest)
                 .results()
                 .flatMap(match -> words(match.group(1)).stream())
