@@ -246,7 +246,7 @@ groups:
       description: >-
         {{ if eq $labels.problem "cpu_stolen" }}The hypervisor takes them away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}
         {{- if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
-        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m, and a lower limit with it.
+        {{- else if ge $value 1.0 }} Raise {{ $labels.setting }} to {{ printf "%.0f" $value }}m. If the limit is below that, raise it too.
         {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention

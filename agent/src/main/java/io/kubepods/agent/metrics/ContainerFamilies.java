@@ -52,8 +52,8 @@ final class ContainerFamilies {
 
     private static void findings(CgroupFamilies<ContainerState> all) {
         all.add("kubepods_container_finding", "finding")
-                .help("1 if the container's spec, or how it was applied, has this problem. See Findings in the"
-                        + " documentation.");
+                .help(
+                        "1 if the container's spec, or how it was applied, has this problem. PROBLEMS.md describes each.");
         for (Finding finding : Finding.values()) {
             all.with(finding.label(), container -> container.audit().has(finding) ? 1 : Double.NaN);
         }

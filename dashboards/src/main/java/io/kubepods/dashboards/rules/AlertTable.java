@@ -238,7 +238,7 @@ final class AlertTable {
                         .summary(subject + " keeps waiting for the CPUs of " + (byWorkload ? "its node" : NODE) + ".")
                         .description(
                                 "{{ if eq $labels.problem \"cpu_stolen\" }}The hypervisor takes them away.{{ else }}Other work uses them. A higher limit does not help.{{ end }}",
-                                raise(CPU, Raise.When.NOW, SETTING, ", and a lower limit with it"),
+                                raise(CPU, Raise.When.NOW, SETTING, ". If the limit is below that, raise it too"),
                                 explain),
                 ofPod(Alert.RECLAIMING, higherLimit(Alert.RECLAIMING, MEMORY).text())
                         .summary(subject + " is slowed down by a memory limit.")
