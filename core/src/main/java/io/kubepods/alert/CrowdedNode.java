@@ -15,6 +15,7 @@ import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Consumption;
 import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.NodeMemory;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -64,7 +66,7 @@ public final class CrowdedNode {
         }
         return Blame.of(
                 resource,
-                resource == Resource.CPU ? model.cpuUsers.all(model.shownContainers()) : memoryUses(),
+                resource == Resource.CPU ? model.cpuUsers.all(model.shownContainers()) : memoryUses(waiting.keySet()),
                 waiting.entrySet().stream()
                         .map(each -> new Blame.Waiting(each.getKey(), each.getValue()))
                         .toList(),
@@ -95,8 +97,8 @@ public final class CrowdedNode {
                 && (isUnknown || (!harm.labels().recommended().isEmpty() && !harm.hasNoRoom()));
     }
 
-    /** The memory of each container, without page cache. Services count only if the machine is short of memory. Otherwise the pods have reached their common limit. */
-    private List<Consumption> memoryUses() {
+    /** The memory of each container, without page cache. Services do not count if only the pods have reached their common limit. */
+    private List<Consumption> memoryUses(Set<Pod> waiting) {
         List<Consumption> uses = new ArrayList<>();
         for (ContainerState container : model.shownContainers()) {
             CgroupSample sample = container.cgroup().sample();
@@ -105,12 +107,21 @@ public final class CrowdedNode {
                 uses.add(new Consumption(container.pod().pod(), container.name(), (double) held, 1, false));
             }
         }
-        NodeMemory memory = model.node().get(0).memory();
-        if (memory.available() < NodeMemoryShort.LITTLE_AVAILABLE * memory.total()) {
+        if (isMachineShort(waiting)) {
             services.get()
                     .forEach((path, bytes) -> uses.add(new Consumption(null, path, bytes.doubleValue(), 1, false)));
         }
         return uses;
+    }
+
+    /** MemAvailable alone cannot tell, because it includes the page cache that the pods read again and again. */
+    private boolean isMachineShort(Set<Pod> waiting) {
+        NodeMemory memory = model.node().get(0).memory();
+        return memory.available() < NodeMemoryShort.LITTLE_AVAILABLE * memory.total()
+                || model.shownContainers().stream()
+                        .filter(each -> waiting.contains(each.pod().pod()))
+                        .map(Measurements::of)
+                        .anyMatch(NodeMemoryShort::isShortOnMachine);
     }
 
     /** Replaces the waiting pods' harms for the node's alert by one harm, or by none. */

@@ -201,6 +201,35 @@ class CrowdedNodeTest extends CrowdedScenario {
         assertEquals(isLimitTooLow, node.explain("web-0").contains("Raise limits.cpu"), node.explain("web-0"));
     }
 
+    /** The page cache that the pods fight over counts as available, so much can be available on a node that is short of memory. */
+    @ParameterizedTest
+    @CsvSource({
+        "800, 0, system_service /" + SERVICE,
+        "50, 0, system_service /" + SERVICE,
+        "50, 100, system_service /" + SERVICE,
+        "800, 100, workload media/cache requests.memory"
+    })
+    void aServiceIsBlamedForMemoryUnlessOnlyThePodsAreAtTheirLimit(int availableMebibytes, int hits, String alert)
+            throws IOException {
+        Files.writeString(
+                node.node.procfs.resolve("meminfo"),
+                "MemTotal: 4194304 kB\nMemAvailable: " + (availableMebibytes << 10) + " kB\n");
+        TestPod web = server("web-0", 500);
+        noisy("cache-0").use(600);
+        node.node.cgroup(SERVICE);
+        for (String cgroup : List.of("system.slice", SERVICE)) {
+            node.node.write(cgroup, "memory.current", (2_500L << 20) + "\n");
+            node.node.write(cgroup, "memory.stat", "inactive_file 0\n");
+        }
+        node.repeat(7 * 60, 1, () -> {
+            web.main.losePages(400);
+            String events = "max " + hits * node.second() + "\noom 0\noom_kill 0\n";
+            node.node.write(PlainNode.KUBEPODS, "memory.events.local", events);
+        });
+
+        assertAlerts("node_memory_stall " + alert);
+    }
+
     @Test
     void aPodThatFillsTheMemoryIsNamedForTheStallAndForTheKill() throws IOException {
         Files.writeString(node.node.procfs.resolve("meminfo"), "MemTotal: 4194304 kB\nMemAvailable: 50000 kB\n");

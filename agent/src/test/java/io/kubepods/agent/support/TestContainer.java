@@ -35,6 +35,7 @@ public final class TestContainer {
     private int threads = 1;
     private long usedMicros;
     private long throttledMicros;
+    private long reclaimedPages;
 
     TestContainer(AlertNode host, TestPod pod, String name, int cpuMillis, int mebibytes) {
         this.host = host;
@@ -137,8 +138,15 @@ public final class TestContainer {
         node.write(
                 path(),
                 "memory.stat",
-                "anon " + (usedMebibytes << 20) + "\nfile 0\nshmem 0\nactive_file 0\ninactive_file 0\n");
+                "anon " + (usedMebibytes << 20) + "\nfile 0\nshmem 0\nactive_file 0\ninactive_file 0\npgsteal "
+                        + reclaimedPages + "\n");
         PlainNode.upwards(path()).forEach(cgroup -> host.addPressure(cgroup, "memory.pressure", millis));
+    }
+
+    /** Like {@link #waitForMemory}, while the kernel takes its pages. */
+    public void losePages(long millis) {
+        reclaimedPages += 1_000;
+        waitForMemory(millis);
     }
 
     private String cpuStat() {

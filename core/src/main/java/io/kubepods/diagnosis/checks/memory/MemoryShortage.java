@@ -93,6 +93,10 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
         return rates != null && hits >= OFTEN_PER_SECOND * rates.seconds();
     }
 
+    boolean isAtLimitOfPods() {
+        return isOften(reclaim.hits().slices());
+    }
+
     boolean waits() {
         return waiting() >= MUCH_WAITING;
     }

@@ -84,17 +84,21 @@ public final class NodeMemoryShort implements Check {
         return shortage != null
                 && suffers(shortage)
                 && shortage.cause() == MemoryShortage.Cause.NODE
-                && (isAtLimitOfPods(measured) || shortage.reclaimedBytes() > 0 || isFull(node));
+                && (shortage.isAtLimitOfPods() || shortage.reclaimedBytes() > 0 || isFull(node));
     }
 
-    private static boolean isAtLimitOfPods(Measurements measured) {
-        MemoryShortage shortage = MemoryShortage.of(measured);
-        return shortage != null && shortage.isOften(shortage.reclaim().hits().slices());
+    /** True if the kernel takes the container's memory, although no limit is the cause. A shortage that has just ended still counts. */
+    public static boolean isShortOnMachine(Measurements measured) {
+        MemoryShortage current = MemoryShortage.of(measured);
+        MemoryShortage shortage = current != null ? current : MemoryShortage.lately(measured);
+        return shortage != null
+                && shortage.cause() == MemoryShortage.Cause.NODE
+                && shortage.reclaimedBytes() > 0
+                && !shortage.isAtLimitOfPods();
     }
 
     private static Result ofNode(Facts facts, MemoryShortage shortage) {
         Reclaim reclaim = shortage.reclaim();
-        boolean isAtLimitOfPods = isAtLimitOfPods(facts.measured());
         boolean isProven = isProven(facts.measured(), facts.node());
         if (!isProven && !shortage.isStuck()) {
             return unknown("nothing shows that the node is full");
@@ -104,7 +108,7 @@ public final class NodeMemoryShort implements Check {
                 .severity(shortage.severity())
                 .evidence(shortage.cost())
                 .evidence(ownUse(reclaim.amounts()))
-                .evidence(isAtLimitOfPods ? limitOfPods(facts.node()) : available(facts.node()))
+                .evidence(shortage.isAtLimitOfPods() ? limitOfPods(facts.node()) : available(facts.node()))
                 .evidence(BlameWords.users(facts.node().memoryBlame(), facts.pod()))
                 .suspicion(
                         isProven
