@@ -17,11 +17,6 @@ final class ClusterDashboard {
     private static final String UNTIL_EVICTION =
             "(kubepods_node_memory_until_eviction_bytes{@} or kubepods_node_memory_available_bytes{@})" + NODE_MEMORY;
 
-    /** The larger of the two shares: throttled by the container's own limit or by the pod's. */
-    private static final String THROTTLED =
-            "((kubepods_container_cpu_throttle_ratio{@} > kubepods_container_cpu_throttle_ratio_by_pod{@})"
-                    + " or kubepods_container_cpu_throttle_ratio_by_pod{@} or kubepods_container_cpu_throttle_ratio{@})";
-
     private static final String DELAY = "kubepods_container_cpu_throttle_delay_seconds{@}";
 
     private static final Stat OOM_COUNT = Stat.of(
@@ -84,10 +79,14 @@ final class ClusterDashboard {
                     "Throttled containers",
                     "Containers that were throttled in at least 5 % of the last minute's periods, or delayed by 100 ms."
                             + " Peak ratio is that of the worst second. The delay is unknown for one that is always at its limit. A high share alone does no harm. Open alerts has the limits to raise.",
-                    value("Throttled", Unit.SHARE, THROTTLED),
+                    value("Throttled", Unit.SHARE, Throttling.RATIO),
                     value("Delay", Unit.SECONDS, DELAY),
                     value("By pod's limit", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_by_pod{@} > 0"),
-                    value("Peak ratio", Unit.SHARE, "kubepods_container_cpu_throttle_ratio_max{@} >= " + THROTTLED),
+                    value(
+                            "Peak ratio",
+                            Unit.SHARE,
+                            "kubepods_container_cpu_throttle_ratio_max{@} >= " + Throttling.RATIO),
+                    // With Counters.rate and many namespaces, the table's query would exceed VictoriaMetrics' 16 KiB.
                     value("Used", Unit.MILLICORES, "rate(kubepods_container_cpu_usage_seconds_total{@}[3m])"),
                     value("Limit", Unit.MILLICORES, "kubepods_container_cpu_effective_limit_cores{@}"))
             .top(

@@ -3,16 +3,16 @@ package io.kubepods.dashboards;
 import static io.kubepods.dashboards.Counters.BAR;
 import static io.kubepods.dashboards.Counters.beforeBar;
 import static io.kubepods.dashboards.Counters.inBar;
+import static io.kubepods.dashboards.Counters.over;
 
 /** Queries for the OOM incidents in each bar of a graph. Each incident is in exactly one bar, with any scrape interval and any width of the bars. */
 final class OomBars {
-    /** A scrape and a recording rule may pass before Prometheus has an OOM. One that is older than this is only new to Prometheus. */
-    private static final String RECENT = "(time() - $__interval_ms / 1000 - 300)";
+    private static final String RECENT = "(time() - " + Counters.RECENT_SECONDS + ")";
 
     /** The node may have come or gone during the bar. */
     private static final String RECENT_RISE_ON_NODE =
             "max by (@node, cause) ((%1$s or %2$s) - (min_over_time(%1$s[5m] offset %3$s) or %4$s))"
-                    .formatted(Ooms.OF_NODES, inBar(Ooms.OF_NODES), BAR, Ooms.over("min", Ooms.OF_NODES, BAR));
+                    .formatted(Ooms.OF_NODES, inBar(Ooms.OF_NODES), BAR, over("min", Ooms.OF_NODES, BAR));
 
     private OomBars() {}
 
@@ -20,9 +20,9 @@ final class OomBars {
     static String ofNodes() {
         String now = inBar(Ooms.OF_NODES);
         String before = beforeBar(Ooms.OF_NODES);
-        String afterReset = now + " and " + before;
-        String ofNewNode = now + " - " + Ooms.over("min", Ooms.OF_NODES, BAR);
-        return "max by (@node, cause) (" + String.join(" or ", Counters.rise(now, before), afterReset, ofNewNode)
+        String ofNewNode = now + " - " + over("min", Ooms.OF_NODES, BAR);
+        return "max by (@node, cause) ("
+                + String.join(" or ", Counters.rise(now, before), Counters.afterReset(now, before), ofNewNode)
                 + ") > 0";
     }
 
@@ -32,13 +32,12 @@ final class OomBars {
         String before = source.joined(source.both((counter, times) -> beforeBar(counter)));
         String lastOom = source.joined(source.both((counter, times) -> inBar(times) + " or " + times));
         String fresh = "((" + now + " unless " + before + ") and " + lastOom + " > " + RECENT + ")";
-        String afterReset = now + " and " + before;
         // A new series may include old OOMs. It counts in full only if its node has just had as many.
         String ofNewSeries = fresh + " <= on (@node, cause) group_left () " + RECENT_RISE_ON_NODE;
         String counted = String.join(
                 " or on (@container, cause) ",
                 Counters.rise(now, before),
-                afterReset,
+                Counters.afterReset(now, before),
                 ofNewSeries,
                 fresh + " > bool 0");
         return "max by (@container, cause) (" + counted
@@ -52,7 +51,7 @@ final class OomBars {
 
     private static String newTimes(String times) {
         String joined = Ooms.RECORDED.joined(times);
-        String first = Ooms.over("min", joined, BAR);
+        String first = over("min", joined, BAR);
         return "%s + (%2$s > bool %3$s or %2$s > bool %4$s)"
                 .formatted(Ooms.RECORDED.changes(times, BAR), first, beforeBar(joined), RECENT);
     }

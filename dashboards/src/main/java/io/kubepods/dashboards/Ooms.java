@@ -1,5 +1,7 @@
 package io.kubepods.dashboards;
 
+import static io.kubepods.dashboards.Counters.over;
+
 import java.util.function.BinaryOperator;
 
 /**
@@ -85,10 +87,6 @@ enum Ooms {
     /** Unlike {@code increase()}, it does not extrapolate. OOMs before a reset are left to the timestamps. */
     private static String rise(String counter, String range) {
         return over("last", counter, range) + " - " + over("min", counter, range);
-    }
-
-    static String over(String function, String selector, String range) {
-        return function + "_over_time(" + selector + "[" + range + "])";
     }
 
     /** Before Prometheus 2.54, a duration cannot be subtracted from time(). */

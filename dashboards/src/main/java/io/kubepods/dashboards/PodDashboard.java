@@ -37,10 +37,7 @@ final class PodDashboard {
             limit("{{container}} limit", highest("kubepods_container_cpu_limit_cores{@}")),
             limit("pod's limit", ownLimitOfPod("cpu_limit_cores")),
             request("pod's request", "max(kubepods_pod_cpu_request_cores{@} > 0)"),
-            shareBehind(
-                    "throttled periods",
-                    "max(kubepods_container_cpu_throttle_ratio{@} or "
-                            + Table.withLabel("kubepods_container_cpu_throttle_ratio_by_pod{@}", "by", "pod") + ")"));
+            shareBehind("throttled periods", "max(" + Throttling.RATIO + ")"));
 
     private static final Graph THROTTLED = Graph.of(
                     "Throttled periods",

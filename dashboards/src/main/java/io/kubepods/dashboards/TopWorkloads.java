@@ -7,12 +7,11 @@ final class TopWorkloads {
     /** A week of single scrapes would be too many samples. With five minutes, a CronJob could always run between two of them. */
     private static final String SAMPLED = "[$__range:4m]";
 
-    private static final String WORST_REPLICA = "max by (@workload) (max by (@pod) (" + WorstGraphs.THROTTLED
+    private static final String WORST_REPLICA = "max by (@workload) (max by (@pod) (" + Throttling.RATIO_ABOVE_ZERO
             + ") * on (@pod) group_left (workload_kind, workload) topk by (@pod) (1, kubepods_pod_info{@}))";
 
     private static final String INFO = "(kubepods_pod_info{@} or kubepods_pod_terminated_info{@})";
-    private static final String KILL_TIMES =
-            "(kubepods_container_oom_last_timestamp_seconds{@} or kubepods_pod_unattributed_oom_last_timestamp_seconds{@})";
+    private static final String KILL_TIMES = Ooms.RECORDED.both((counter, times) -> times);
 
     /** A pod whose workload is unknown stands for itself. */
     private static final String OWNERS = "group by (@pod, workload_kind, workload) (topk by (@pod) (1, " + anyTime(INFO)

@@ -4,15 +4,11 @@ package io.kubepods.dashboards;
 final class WorstGraphs {
     private static final String POD = "{{namespace}}/{{pod}}";
 
-    /** The ratio of each throttled container: by its pod's limit, or else by its own. */
-    static final String THROTTLED =
-            "kubepods_container_cpu_throttle_ratio_by_pod{@} > 0 or kubepods_container_cpu_throttle_ratio{@} > 0";
-
     static final Graph RATIO = Graph.of(
                     "Throttle ratio",
                     Unit.SHARE,
                     "The five pods with the highest share of throttled periods. A high ratio is harmless if the delay is short. Near 100 %, the pod is always at its limit, and its delay is unknown.",
-                    worst(POD, THROTTLED))
+                    worst(POD, Throttling.RATIO_ABOVE_ZERO))
             .ifEmpty("No throttling is reported.");
 
     static final Graph DELAY = Graph.of(

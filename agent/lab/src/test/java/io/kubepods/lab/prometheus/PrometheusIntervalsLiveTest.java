@@ -43,11 +43,9 @@ class PrometheusIntervalsLiveTest {
     Path directory;
 
     private record Target(String name, JsonNode panel, JsonNode json) {
-        boolean isOomBars() {
-            return panel.at("/fieldConfig/defaults/custom/drawStyle")
-                            .asString("")
-                            .equals("bars")
-                    && name.contains("OOM");
+        boolean isBarsOf(String metric) {
+            String style = panel.at("/fieldConfig/defaults/custom/drawStyle").asString("");
+            return style.equals("bars") && json.path("expr").asString().contains(metric);
         }
     }
 
@@ -92,7 +90,9 @@ class PrometheusIntervalsLiveTest {
             if (hasRules) {
                 RecordedDemo.recordRules(prometheus);
             }
-            List<Target> graphs = targets().stream().filter(Target::isOomBars).toList();
+            List<Target> graphs = targets().stream()
+                    .filter(each -> each.isBarsOf("oom_incidents"))
+                    .toList();
             assertEquals(4, graphs.size());
             for (Target graph : graphs) {
                 for (long range : RANGES) {
@@ -126,6 +126,28 @@ class PrometheusIntervalsLiveTest {
             }
         }
         scrapes.send(prometheus.url(), END + scrape);
+    }
+
+    /** The agent has 40 old errors, and two new ones. If it has just started, all are new. */
+    @ParameterizedTest
+    @CsvSource({"86400, 0, 2", "86400, 420, 2", "0, 0, 42", "0, 420, 42"})
+    void oldErrorsDoNotCountAgainAfterAGap(int uptime, int gap, int expected) throws Exception {
+        try (RunningPrometheus prometheus = start("errors")) {
+            RemoteWrite scrapes = new RemoteWrite(15);
+            for (long age = OFFSET; age <= QUARTER; age += 15) {
+                if (age < 200 || age > 200 + gap) {
+                    int errors = 40 + (age > 100 ? 1 : 0) + (age > 800 ? 1 : 0);
+                    scrapes.add(series("kubepods_agent_pod_watch_errors_total", Map.of()), BEGIN + age, errors);
+                    scrapes.add(series("process_uptime_seconds", Map.of()), BEGIN + age, (double) (uptime + age));
+                }
+            }
+            scrapes.send(prometheus.url(), END);
+            Target graph = targets().stream()
+                    .filter(each -> each.isBarsOf("pod_watch_errors"))
+                    .findAny()
+                    .orElseThrow();
+            assertEquals(expected, sum(query(prometheus, graph, END, QUARTER, 15)));
+        }
     }
 
     private static Map<String, String> series(String metric, Map<String, String> labels) {

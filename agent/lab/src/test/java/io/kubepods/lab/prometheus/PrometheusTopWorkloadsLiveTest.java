@@ -14,8 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The panels and the manual's queries that rank the workloads of a week. */
 class PrometheusTopWorkloadsLiveTest {
     /**
-     * A day stands for the week, because promtool loads only 10,000 samples. The worker is always at its limit, so it has no delay. The API's first pod is killed four times and replaced in the
-     * middle of the day, and its second pod is killed once. The database is killed three times, and three times more after it was created again.
+     * A day stands for the week, because promtool loads only 10,000 samples. The worker is always at its own limit, and seldom at its pod's.
+     * The API's first pod is killed four times and replaced in the middle of the day, and its second pod is killed once.
+     * The database is killed three times, and three times more after it was created again.
      */
     private static final String WEEK =
             """
@@ -26,6 +27,7 @@ class PrometheusTopWorkloadsLiveTest {
                   - {series: 'kubepods_pod_info{instance="a", namespace="shop", pod="api-old", workload="api"}', values: 1x155 stale}
                   - {series: 'kubepods_pod_info{instance="a", namespace="shop", pod="api-new", workload="api"}', values: _x156 1x144}
                   - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="worker-0", container="c"}', values: 1x300}
+                  - {series: 'kubepods_container_cpu_throttle_ratio_by_pod{instance="a", namespace="shop", pod="worker-0", container="c"}', values: 0.02x300}
                   - {series: 'kubepods_container_cpu_throttle_ratio_by_pod{instance="a", namespace="shop", pod="api-old", container="c"}', values: 0.5x155 stale}
                   - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-new", container="c"}', values: _x156 0x144}
                   - {series: 'kubepods_slice_oom_incidents_total{instance="a", slice="kubepods", cause="container_limit"}', values: 0x49 1x9 4x139 5x101}
