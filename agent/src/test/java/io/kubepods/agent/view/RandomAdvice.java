@@ -78,7 +78,7 @@ public final class RandomAdvice {
     static Map<String, Double> gauges(NodeSampler sampler) throws IOException {
         Map<String, Double> gauges = new HashMap<>();
         for (Exposition.Sample each : Exposition.scrape(new NodeMetrics(Diagnosed.of(sampler)))) {
-            if (each.name().contains("_recommend")) {
+            if (each.name().matches("kubepods_(container|pod)_.*recommend.*")) {
                 String name = each.labels().getOrDefault("setting", each.name().replaceFirst("kubepods_[a-z]+_", ""));
                 gauges.put(
                         each.label("pod") + "/" + each.labels().getOrDefault("container", "") + "/" + name,
