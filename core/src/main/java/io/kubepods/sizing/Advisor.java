@@ -189,7 +189,8 @@ public final class Advisor {
                 .findFirst();
         Fix fix = advice.flatMap(each -> Fix.from(each, field, spec)).orElse(null);
         if (fix == null && pod != null && mayEstimate && Fix.canEstimate(field, spec)) {
-            fix = new PodAdvisor(model, reader, kills, room).estimate(field, pod, updatedAt);
+            long promised = advice.map(each -> each.addedBeside(field)).orElse(0L);
+            fix = new PodAdvisor(model, reader, kills, room).estimate(field, pod, promised, updatedAt);
         }
         if (fix == null) {
             return Fix.without(advice.isEmpty() ? Fix.Status.NOT_YET : Fix.Status.UNKNOWN);

@@ -31,16 +31,23 @@ record NodeRoom(NodeStatus status, List<Pod> daemons) {
     }
 
     Quantities of(Pod pod) {
-        return new Quantities(room(Resource.CPU, pod), room(Resource.MEMORY, pod));
+        return of(pod, Resource.CPU, 0);
     }
 
-    private long room(Resource resource, Pod pod) {
+    /** The room that is left if this amount of one resource is taken. */
+    Quantities of(Pod pod, Resource resource, long amount) {
+        return new Quantities(
+                room(Resource.CPU, pod, resource == Resource.CPU ? amount : 0),
+                room(Resource.MEMORY, pod, resource == Resource.MEMORY ? amount : 0));
+    }
+
+    private long room(Resource resource, Pod pod, long alsoTaken) {
         long allocatable = resource.in(status.allocatable());
         long taken = daemons.stream()
                 .filter(each -> !WorkloadId.of(each).equals(WorkloadId.of(pod)))
                 .mapToLong(
                         each -> Math.max(0, resource.in(each.info().resources().requests())))
                 .sum();
-        return allocatable <= 0 ? allocatable : Math.max(1, allocatable - taken);
+        return allocatable <= 0 ? allocatable : Math.max(1, allocatable - taken - alsoTaken);
     }
 }

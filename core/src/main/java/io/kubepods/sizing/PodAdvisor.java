@@ -116,8 +116,12 @@ final class PodAdvisor {
         return sizer == null ? null : sizer.result(pod.namespace(), pod.name(), pod.workload());
     }
 
-    /** For a limit that the pod's recommendation does not raise, as in a container's first ten minutes. */
-    Fix estimate(Field field, Pod pod, long now) {
+    /**
+     * For a limit that the pod's recommendation does not raise, as in a container's first ten minutes.
+     *
+     * @param promised what the recommendation adds to the requests of other containers. The pod must fit a node with both changes.
+     */
+    Fix estimate(Field field, Pod pod, long promised, long now) {
         PodState state = model.findPod(pod.uid());
         String name = Objects.requireNonNullElse(field.container(), "");
         ContainerState container = state == null ? null : named(model.shownContainersOf(state), name);
@@ -125,7 +129,7 @@ final class PodAdvisor {
         if (field.resource() == Resource.CPU && needs.cpuLimit().amount() <= 0) {
             needs = withFirstCpuLimit(needs, field, pod);
         }
-        return Fix.estimate(field, pod.info().spec(), needs, room.of(pod));
+        return Fix.estimate(field, pod.info().spec(), needs, room.of(pod, field.resource(), promised));
     }
 
     /** What a container shows about one limit before it was observed for long. */

@@ -19,4 +19,14 @@ public record PodRecommendation(
         List<Recommendation> containers,
         Duration observed,
         Quantities neededRequests,
-        Quantities addedRequests) {}
+        Quantities addedRequests) {
+    /** How much more the pod's other containers request with the recommended values. 0 for a field of the whole pod. */
+    long addedBeside(Field field) {
+        return containers.stream()
+                .filter(each -> !field.isOfPod() && !each.container().equals(field.container()))
+                .map(each -> each.request(field.resource()))
+                .filter(request -> request.change() == ResourceSetting.Change.RAISE)
+                .mapToLong(request -> request.recommended() - Math.max(0, request.now()))
+                .sum();
+    }
+}

@@ -134,6 +134,23 @@ class ValueToSetTest extends AlertScenario {
     }
 
     @Test
+    void twoContainersDoNotBothGetTheRestOfTheNode() throws IOException {
+        node.setSize("8", "8Gi");
+        TestPod api = node.runWithSidecar("shop", "api-0");
+        api.containers.forEach(each -> each.reserve(3_072));
+        node.pass(MINUTE);
+        api.main.oomKill();
+        node.repeat(100, 30, () -> api.sidecar().use(100 + 25 * (node.second() / 30)));
+
+        List<String> raised = node.report("api-0").problems().stream()
+                .flatMap(problem -> problem.edits().stream())
+                .filter(edit -> edit.field().equals("requests.memory"))
+                .map(Edit::to)
+                .toList();
+        assertEquals(List.of("5Gi"), raised, node.explain("api-0"));
+    }
+
+    @Test
     void aHigherCpuLimitLeavesTheRequest() throws IOException {
         TestPod api = node.runWithSidecar("shop", "api-0");
         api.sidecar().request(11);

@@ -21,6 +21,7 @@ public final class TestContainer {
     private final TestPod pod;
     private int cpuMillis;
     private int mebibytes;
+    private int requestMebibytes;
     private long usedMebibytes;
     private int instance;
     private int restarts;
@@ -42,6 +43,7 @@ public final class TestContainer {
         this.pod = pod;
         this.name = name;
         node = host.node;
+        requestMebibytes = name.equals("main") ? 64 : 16;
         setLimits(cpuMillis, mebibytes);
     }
 
@@ -106,6 +108,12 @@ public final class TestContainer {
         setLimits(newCpuMillis, newMebibytes);
         writeLimits();
         pod.resized();
+    }
+
+    /** Sets the memory request and limit to the same value. */
+    public void reserve(int newMebibytes) {
+        requestMebibytes = newMebibytes;
+        resize(cpuMillis, newMebibytes);
     }
 
     private void writeLimits() {
@@ -240,7 +248,7 @@ public final class TestContainer {
         return "resources: {requests: {%s memory: %dMi}, limits: {%s %s}}"
                 .formatted(
                         requestMillis > 0 ? "cpu: " + requestMillis + "m," : "",
-                        name.equals("main") ? 64 : 16,
+                        requestMebibytes,
                         cpuMillis == 0 ? "" : "cpu: " + cpuMillis + "m,",
                         mebibytes == 0 ? "" : "memory: " + mebibytes + "Mi");
     }

@@ -237,12 +237,12 @@ public final class RandomAdvice {
                 PodSearch.explain(Diagnosed.of(sampler), "default/" + name).recommended()) {
             String text = String.join("\n", AdviceText.block(advice)) + "\n";
             String context = pod + "\n" + advice + "\n" + text;
-            assertTrue(
-                    report.containers().stream()
-                            .anyMatch(each -> each.pod().equals(name)
-                                    && each.container().equals(advice.container())
-                                    && each.settings().equals(advice.settings())),
-                    context);
+            List<AdviceReport.Setting> listed = report.containers().stream()
+                    .filter(each -> each.pod().equals(name) && each.container().equals(advice.container()))
+                    .findAny()
+                    .orElseThrow()
+                    .settings();
+            assertEquals(listed.size(), advice.settings().size(), context);
             Matcher block = BLOCK.matcher(text);
             JsonNode resources =
                     block.find() ? YAML.readTree(block.group()).path("resources") : YAML.createObjectNode();
@@ -254,7 +254,15 @@ public final class RandomAdvice {
                                 .put(match.group(2), match.group(3)));
             }
             String key = name + "/" + advice.container() + "/";
-            for (AdviceReport.Setting setting : advice.settings()) {
+            for (int i = 0; i < listed.size(); i++) {
+                AdviceReport.Setting setting = advice.settings().get(i);
+                AdviceReport.Setting inList = listed.get(i);
+                // Where the list has no advice because of a problem, the pod's page shows the estimate of that
+                // problem's fix.
+                boolean isWithheld = Code.of(Basis.Kind.HAS_PROBLEM).equals(inList.reasonCode());
+                if (!isWithheld || !Code.of(Basis.Kind.RAISED_WITH_PROBLEM).equals(setting.reasonCode())) {
+                    assertEquals(inList, setting, context);
+                }
                 String[] path = setting.setting().split("\\.", -1);
                 boolean isCpu = path[1].equals("cpu");
                 Double gauge = gauges.get(
@@ -266,9 +274,8 @@ public final class RandomAdvice {
                                 ? QuantityText.milliCpu(Math.round(gauge * 1e3))
                                 : QuantityText.bytes(gauge.longValue());
                 // During a problem, reports show only raises. Metrics mark the other values as lower bounds.
-                boolean isMarked = Code.of(Basis.Kind.HAS_PROBLEM).equals(setting.reasonCode())
-                        && gauges.containsKey(key + "recommendation_lower_bound");
-                assertEquals(setting.need(), isMarked ? null : exported, context);
+                boolean isMarked = isWithheld && gauges.containsKey(key + "recommendation_lower_bound");
+                assertEquals(inList.need(), isMarked ? null : exported, context);
                 if (setting.now() != null || setting.change() != null) {
                     assertEquals(
                             setting.recommended(),
