@@ -266,7 +266,7 @@ class ProfilesTest {
             node.removeMemoryTroubleAndDrift();
             Count usual = count(node, "without them");
             assertTrue(usual.essential <= 1_500, usual::toString);
-            int alerts = 110; // one container of each pod is throttled
+            int alerts = 2 * 110; // one container of each pod has an alert, and a value to set
             assertEquals(1, byManual("full") / (usual.full - alerts), 0.05);
             assertEquals(1, byManual("lean") / (usual.lean - alerts), 0.05);
             assertEquals(1, byManual("alerts") / (usual.alerts - alerts), 0.05);
