@@ -295,6 +295,8 @@
               <unit.tests.stress>${unit.tests.stress}</unit.tests.stress>
               <!-- Netty passes each TLS key through a key store in memory, which would hash its empty password 10,000 times. -->
               <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
+              <!-- Otherwise each response of the JDK's HttpServer waits 40 ms for an acknowledgement. The JDK reads this only for its first server. -->
+              <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
             </systemPropertyVariables>
             <!-- Processes, not threads: some tests measure their JVM's heap or count its open files. -->
             <forkCount>${unit.tests.forks}</forkCount>
@@ -335,6 +337,7 @@
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <systemPropertyVariables>
               <kubepods.jar>${packaged.jar}</kubepods.jar>
+              <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
             </systemPropertyVariables>
           </configuration>
           <executions>

@@ -50,11 +50,6 @@ import tools.jackson.databind.ObjectMapper;
 public final class TestApiServer implements AutoCloseable {
     private static final Path CERTIFICATE = Repository.path("agent/src/test/resources/tls/api-server.crt");
 
-    static {
-        System.setProperty(
-                "sun.net.httpserver.nodelay", "true"); // otherwise each response waits 40 ms for an acknowledgement
-    }
-
     private static final String STATUS =
             "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"code\":%d," + "\"message\":\"%s\"}";
 
