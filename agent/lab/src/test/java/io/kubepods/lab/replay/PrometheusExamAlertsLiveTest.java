@@ -45,10 +45,12 @@ class PrometheusExamAlertsLiveTest {
 
     /**
      * These waves keep the exam's one CPU busy, so alerts about waits for it are true. In the first, about twelve pods are delayed for half an hour, and
-     * no culprit clearly leads. In the second, a system service delays HAProxy by 300 to 750 ms.
+     * no culprit clearly leads. In the second, system services delay HAProxy by 300 to 750 ms, and a higher request fits the node.
+     * The patterns match a namespace and its first message.
      */
-    private static final Map<String, String> CROWDED_WAVES =
-            Map.of("slow-healthy.zip", "(node_)?cpu_contention", "slow-healthy-aside.zip", "node_cpu_contention");
+    private static final Map<String, String> CROWDED_WAVES = Map.of(
+            "slow-healthy.zip", ".*/(node_)?cpu_contention",
+            "slow-healthy-aside.zip", "/node_cpu_contention|haproxy-reloads/cpu_contention");
 
     private static final String CLASSIC = "min by (namespace) ("
             + SimulatedRuler.firing("min", "alert='', severity!='info', namespace!~'" + DELETED + "|" + CULPRIT + "'")
@@ -93,7 +95,7 @@ class PrometheusExamAlertsLiveTest {
 
         deliver(scrapes).forEach((namespace, messages) -> {
             boolean isHealthy = wave.isHealthyWave() || namespace.endsWith("-twin");
-            boolean isCrowded = messages.get(0)
+            boolean isCrowded = (namespace + "/" + messages.get(0))
                     .matches(
                             CROWDED_WAVES.getOrDefault(wave.file().getFileName().toString(), "none"));
             assertTrue(!isHealthy || isCrowded || HARMED.contains(namespace), namespace + " has got " + messages);
