@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.kubepods.PlainNode;
-import io.kubepods.agent.kubernetes.kube.CapturedLog;
 import io.kubepods.agent.kubernetes.kube.TestApiServer;
 import io.kubepods.agent.kubernetes.kube.Wait;
+import io.kubepods.agent.support.CapturedLog;
 import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;

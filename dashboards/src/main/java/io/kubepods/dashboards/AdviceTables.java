@@ -7,8 +7,8 @@ import static io.kubepods.dashboards.Table.withLabel;
 import java.util.stream.Stream;
 
 /**
- * Tables of what to change. The only new value that they show is a higher limit, as in the alerts. All else needs the spec and the autoscalers, which
- * only {@code advise} can read.
+ * Tables of what to change. The only new value that they show is a higher limit, as in the alerts. Other values depend on the spec and the
+ * autoscalers, which only {@code advise} can read.
  */
 final class AdviceTables {
     private static final String COMMAND = "kubectl kubepods advise $1/$2 -n $3";

@@ -14,7 +14,11 @@ enum NeedQueries {
 
     static final String PODS = "workload:kubepods_pods:count{@}";
 
-    private static final String CLUSTER = "{cluster=~\"$cluster\"}";
+    static final String CLUSTER = "{cluster=~\"$cluster\"}";
+
+    /** The factor allows for the kernel's limit, which is rounded down to whole pages. */
+    static final String ABOVE = " > 1.001 * ";
+
     private static final String CONTAINER = "workload_container:kubepods_";
     private static final String POD = "workload:kubepods_";
     private static final String WITHHELD = CONTAINER + "recommendation_withheld";
@@ -25,9 +29,6 @@ enum NeedQueries {
     private static final String TIMES = CONTAINER + "recommendation_timestamp_seconds:min1h{@}[$__range]";
     private static final String OBSERVED =
             "sum_over_time(" + CONTAINER + "recommendation_observed_seconds:sum1h{@}[$__range])";
-
-    /** The factor allows for the kernel's limit, which is rounded down to whole pages. */
-    private static final String ABOVE = " > 1.001 * ";
 
     private final String resource;
     private final String unit;

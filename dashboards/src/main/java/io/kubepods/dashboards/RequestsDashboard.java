@@ -178,10 +178,11 @@ final class RequestsDashboard {
 
     private RequestsDashboard() {}
 
-    /** The agent decides whether a limit does harm. The factor allows for the kernel's rounding. Without the namespaces, it fits VictoriaMetrics' 16 KiB. */
+    /** The agent decides whether a limit does harm. The selectors have no namespaces, so that the query fits VictoriaMetrics' 16 KiB. */
     private static String tooLow(String subject, String resource, String unit) {
-        return "kubepods_%1$s_%2$s_recommended_limit_%3$s%4$s > 1.001 * kubepods_%1$s_%2$s_limit_%3$s%4$s"
-                .formatted(subject, resource, unit, "{cluster=~\"$cluster\"}");
+        String prefix = "kubepods_" + subject + "_" + resource;
+        String limit = "_limit_" + unit + NeedQueries.CLUSTER;
+        return prefix + "_recommended" + limit + NeedQueries.ABOVE + prefix + limit;
     }
 
     private static String usual(String series) {

@@ -3,9 +3,9 @@ package io.kubepods.agent.alert;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.support.CapturedLog;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.agent.support.LogLines;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.linux.kernel.KernelFiles;
@@ -81,7 +81,7 @@ class FailedDiagnosisTest extends AlertScenario {
         node.repeat(1, MINUTE, api::oomKill);
         Map<String, String> open = alerts().get(0);
 
-        try (LogLines log = new LogLines(Failures.class.getName())) {
+        try (CapturedLog log = new CapturedLog(Failures.class)) {
             failing = stage;
             node.setScraperUp(false);
             api.oomKill();

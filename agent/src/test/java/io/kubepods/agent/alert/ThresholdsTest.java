@@ -3,9 +3,9 @@ package io.kubepods.agent.alert;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.support.CapturedLog;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.agent.support.LogLines;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
@@ -110,7 +110,7 @@ class ThresholdsTest extends AlertScenario {
 
     @Test
     void anInvalidThresholdIsLoggedOnceAndHasASeries() throws IOException {
-        try (LogLines log = new LogLines("io.kubepods.wiring")) {
+        try (CapturedLog log = new CapturedLog("io.kubepods.wiring")) {
             node.run("shop", "web-0").annotate(MEMORY, "high");
             node.run("shop", "web-1").annotate(MEMORY, "high");
             node.pass(3 * 60);
@@ -132,7 +132,7 @@ class ThresholdsTest extends AlertScenario {
     @ParameterizedTest
     @CsvSource({"throtled, 1", "KubepodsNodeOom, 1", "oom, 0", "unschedulable, 0", "not_started, 0"})
     void aNameThatAcceptsNothingIsLoggedOnceAndHasASeries(String name, int count) throws IOException {
-        try (LogLines log = new LogLines("io.kubepods.wiring")) {
+        try (CapturedLog log = new CapturedLog("io.kubepods.wiring")) {
             node.run("shop", "web-0").accept("throttled, " + name);
             node.pass(2 * 60);
 

@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.kubernetes.kube.CapturedLog;
-import io.kubepods.agent.support.LogLines;
+import io.kubepods.agent.support.CapturedLog;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomState;
@@ -165,7 +164,7 @@ class StateFileTest {
     @ValueSource(ints = {0, 4_096})
     void aFileOfZerosSaysWhatIsLost(int bytes) throws IOException {
         Files.write(path, new byte[bytes]);
-        try (LogLines log = new LogLines(StateFile.class.getName())) {
+        try (CapturedLog log = new CapturedLog(StateFile.class)) {
             assertEquals(Optional.empty(), file.read());
 
             assertTrue(

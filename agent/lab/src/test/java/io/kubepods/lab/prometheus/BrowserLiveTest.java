@@ -100,7 +100,7 @@ class BrowserLiveTest {
         }
     }
 
-    /** The pictures go to target/pages. The demo's clock stands still, so they show the text that PagePictureTest compares. */
+    /** The pictures go to target/pages. The demo's clock is stopped, so the pictures show the text that PagePictureTest compares. */
     @Test
     void drawsThePages() throws Exception {
         Path pictures = Files.createDirectories(Path.of("target/pages"));

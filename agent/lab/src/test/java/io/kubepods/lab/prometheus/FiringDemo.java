@@ -11,17 +11,22 @@ final class FiringDemo {
     private FiringDemo() {}
 
     static JsonNode alerts(Path directory, String rules) throws Exception {
-        Files.writeString(directory.resolve("rules.yaml"), rules);
         try (RunningJar demo = RunningJar.start("--demo", "--metrics.profile=verdicts");
-                RunningPrometheus prometheus =
-                        new RunningPrometheus(directory, RunningPrometheus.EACH_SECOND + """
-                        - {job_name: kubepods-exporter, honor_labels: true, static_configs: [{targets: ["127.0.0.1:%d"]}]}
-                        rule_files: [rules.yaml]
-                        """.formatted(demo.port()))) {
-            prometheus.await("1", "count(ALERTS{alertstate='firing'}) >= bool 11");
-            return JsonMapper.shared()
-                    .readTree(prometheus.get("/api/v1/alerts"))
-                    .at("/data/alerts");
+                RunningPrometheus prometheus = prometheusFor(demo, directory, rules)) {
+            return awaitAlerts(prometheus);
         }
+    }
+
+    static RunningPrometheus prometheusFor(RunningJar demo, Path directory, String rules) throws Exception {
+        Files.writeString(directory.resolve("rules.yaml"), rules);
+        return new RunningPrometheus(directory, RunningPrometheus.EACH_SECOND + """
+                - {job_name: kubepods-exporter, honor_labels: true, static_configs: [{targets: ["127.0.0.1:%d"]}]}
+                rule_files: [rules.yaml]
+                """.formatted(demo.port()));
+    }
+
+    static JsonNode awaitAlerts(RunningPrometheus prometheus) throws Exception {
+        prometheus.await("1", "count(ALERTS{alertstate='firing'}) >= bool 11");
+        return JsonMapper.shared().readTree(prometheus.get("/api/v1/alerts")).at("/data/alerts");
     }
 }

@@ -187,7 +187,8 @@ class GrafanaLiveTest {
             if (change.find()) {
                 ObjectNode selected =
                         (ObjectNode) JSON.readTree(dashboard.toString().replace("$workload", workload));
-                Seen seen = drawOnLaptop(selected, view(FIRST_SCRAPE, namespace, podsOf(namespace, workload)));
+                String pods = String.join("|", podsOf(namespace, workload, FIRST_SCRAPE));
+                Seen seen = drawOnLaptop(selected, view(FIRST_SCRAPE, namespace, pods));
                 // The culprit's limit follows its random use.
                 seen.assertHas(workload + " | ", workload.equals("indexer") ? "set limits.cpu to 1" : change.group());
                 compared.add(workload);
@@ -199,7 +200,7 @@ class GrafanaLiveTest {
     }
 
     /** What All stands for in the variable pod. */
-    private static String podsOf(String namespace, String workload) throws Exception {
+    private static List<String> podsOf(String namespace, String workload, long time) throws Exception {
         String query = json("kubepods-pod")
                 .at("/templating/list/4/query/query")
                 .asString()
@@ -208,10 +209,7 @@ class GrafanaLiveTest {
                 .replace("$workload", workload)
                 .replace("$__range", "1h")
                 .replace("$cluster", ".*");
-        return String.join(
-                "|",
-                RecordedWeek.query(prometheus, "query?time=" + FIRST_SCRAPE, query)
-                        .findValuesAsString("pod"));
+        return RecordedWeek.query(prometheus, "query?time=" + time, query).findValuesAsString("pod");
     }
 
     @Test
@@ -416,17 +414,7 @@ class GrafanaLiveTest {
         Seen seen = draw(problemList("kubepods-cluster"), view(time, "", ""));
         seen.assertHas("web | OOM killed | 2 | 40 |");
         seen.assertHas("stray | OOM killed | 1 | 20 |");
-        String pods = json("kubepods-pod")
-                .at("/templating/list/4/query/query")
-                .asString()
-                .replace("query_result", "")
-                .replace("$workload", "web")
-                .replace("$__range", "1h")
-                .replaceAll("\\$\\w+", ".*");
-        assertEquals(
-                Set.of("web-0", "web-1"),
-                Set.copyOf(RecordedWeek.query(prometheus, "query?time=" + time, pods)
-                        .findValuesAsString("pod")));
+        assertEquals(Set.of("web-0", "web-1"), Set.copyOf(podsOf(".*", "web", time)));
     }
 
     private static Sample sample(String metric, String pod, double value, Map<String, String> more) {

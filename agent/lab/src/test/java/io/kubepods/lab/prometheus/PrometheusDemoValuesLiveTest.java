@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** With the demo, a firing alert has the same value to set as the dashboard's "Open alerts" and the pod's page. */
 class PrometheusDemoValuesLiveTest {
@@ -34,16 +33,9 @@ class PrometheusDemoValuesLiveTest {
     @Test
     void allPlacesAgree(@TempDir Path directory) throws Exception {
         try (RunningJar demo = RunningJar.start("--demo");
-                RunningPrometheus prometheus = new RunningPrometheus(
-                        directory,
-                        RunningPrometheus.EACH_SECOND + """
-                        - {job_name: kubepods-exporter, honor_labels: true, static_configs: [{targets: ["127.0.0.1:%d"]}]}
-                        rule_files: ['%s']
-                        """.formatted(demo.port(), Rules.WORKLOADS.toAbsolutePath()))) {
-            prometheus.await("1", "count(ALERTS{alertstate='firing'}) >= bool 11");
-            JsonNode alerts = JsonMapper.shared()
-                    .readTree(prometheus.get("/api/v1/alerts"))
-                    .at("/data/alerts");
+                RunningPrometheus prometheus =
+                        FiringDemo.prometheusFor(demo, directory, Files.readString(Rules.WORKLOADS))) {
+            JsonNode alerts = FiringDemo.awaitAlerts(prometheus);
             Map<String, String> rows = rows(prometheus);
             Set<String> compared = new TreeSet<>();
             for (JsonNode alert : alerts) {

@@ -35,7 +35,6 @@ final class KubernetesAuthenticator implements Authenticator {
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long STALE_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** A permission for this prefix and a path allows that path of the agent. No default role has one, except cluster-admin. */
     private static final String PREFIX = "/kubepods-exporter";
@@ -60,6 +59,7 @@ final class KubernetesAuthenticator implements Authenticator {
 
     private final ApiClient client;
     private final LongSupplier nanos;
+    private final Duration timeout;
     private final DecisionCache cache = new DecisionCache();
     private volatile boolean hasFailed;
     private volatile long failedAt;
@@ -67,9 +67,11 @@ final class KubernetesAuthenticator implements Authenticator {
     /** Failed requests to the API server. */
     volatile long failures;
 
-    KubernetesAuthenticator(ApiClient client, LongSupplier nanos) {
+    /** @param timeout for each request to the API server */
+    KubernetesAuthenticator(ApiClient client, LongSupplier nanos, Duration timeout) {
         this.client = client;
         this.nanos = nanos;
+        this.timeout = timeout;
     }
 
     @Override
@@ -183,7 +185,7 @@ final class KubernetesAuthenticator implements Authenticator {
     private <T> T create(String group, String resource, Function<KubernetesClient, T> call) throws IOException {
         try {
             return client.call(
-                    "{apiGroups: [" + group + "], resources: [" + resource + "], verbs: [create]}", TIMEOUT, call);
+                    "{apiGroups: [" + group + "], resources: [" + resource + "], verbs: [create]}", timeout, call);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the agent is stopping");

@@ -6,6 +6,7 @@ import io.kubepods.agent.server.http.ServerSecurity;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class WebSecurity implements ServerSecurity {
     private static final Logger log = LoggerFactory.getLogger(WebSecurity.class);
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration REVIEW_TIMEOUT = Duration.ofSeconds(5);
 
     private final @Nullable KubernetesAuthenticator kubernetes;
     private final @Nullable Path file;
@@ -45,7 +47,7 @@ public final class WebSecurity implements ServerSecurity {
      */
     public WebSecurity(@Nullable ApiClient api, @Nullable Path file, Executor fileThread) throws IOException {
         this(
-                api == null ? null : new KubernetesAuthenticator(api, System::nanoTime),
+                api == null ? null : new KubernetesAuthenticator(api, System::nanoTime, REVIEW_TIMEOUT),
                 file,
                 fileThread,
                 System::nanoTime);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.kubernetes.kube.ApiException.Reason;
 import io.kubepods.agent.kubernetes.kube.Credentials.Login;
+import io.kubepods.agent.support.CapturedLog;
 import io.kubepods.agent.text.PrivateKeysTest;
 import java.io.IOException;
 import java.nio.file.Files;

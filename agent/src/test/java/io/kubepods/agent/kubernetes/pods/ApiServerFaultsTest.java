@@ -7,12 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kubepods.agent.kubernetes.kube.ApiException.Reason;
-import io.kubepods.agent.kubernetes.kube.CapturedLog;
 import io.kubepods.agent.kubernetes.kube.TestApiServer;
 import io.kubepods.agent.kubernetes.kube.TestApiServer.RequestKind;
 import io.kubepods.agent.kubernetes.kube.TestApiServer.StubResponse;
 import io.kubepods.agent.kubernetes.kube.Wait;
-import io.kubepods.agent.support.LogLines;
+import io.kubepods.agent.support.CapturedLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,7 +108,7 @@ class ApiServerFaultsTest extends WatcherScenario {
     @Test
     void aSilentWatchIsAWarningOnlyIfTheNextOneFails() throws Exception {
         start();
-        try (LogLines log = new LogLines(WatchErrors.class.getName())) {
+        try (CapturedLog log = new CapturedLog(WatchErrors.class)) {
             for (int watches = 2; watches <= 3; watches++) {
                 int expected = watches;
                 advanceTime(Duration.ofMinutes(3));

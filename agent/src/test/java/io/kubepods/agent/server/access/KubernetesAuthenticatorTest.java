@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.kubernetes.kube.ApiClient;
-import io.kubepods.agent.kubernetes.kube.CapturedLog;
 import io.kubepods.agent.kubernetes.kube.TestApiServer;
 import io.kubepods.agent.kubernetes.kube.TestApiServer.RequestKind;
 import io.kubepods.agent.kubernetes.kube.TestApiServer.StubResponse;
 import io.kubepods.agent.server.http.Authenticator.Credentials;
 import io.kubepods.agent.server.http.Authenticator.Decision;
 import io.kubepods.agent.server.http.Response;
+import io.kubepods.agent.support.CapturedLog;
 import io.kubepods.agent.text.PrivateKeysTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class KubernetesAuthenticatorTest {
     KubernetesAuthenticatorTest(@TempDir Path directory) throws IOException {
         server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
         client = new ApiClient(server.inCluster(), System::nanoTime);
-        authenticator = new KubernetesAuthenticator(client, nanos::get);
+        authenticator = new KubernetesAuthenticator(client, nanos::get, Duration.ofMinutes(5));
     }
 
     @AfterEach

@@ -13,8 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.kubepods.agent.kubernetes.kube.CapturedLog;
 import io.kubepods.agent.server.http.Authenticator;
+import io.kubepods.agent.support.CapturedLog;
 import io.kubepods.agent.text.PrivateKeysTest;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;

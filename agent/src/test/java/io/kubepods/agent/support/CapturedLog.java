@@ -1,4 +1,4 @@
-package io.kubepods.agent.kubernetes.kube;
+package io.kubepods.agent.support;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -9,14 +9,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** The log lines of one class. */
+/** Collects the messages of one logger, and of those below it. */
 public final class CapturedLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final Logger logger;
     private final @Nullable Level before;
 
     public CapturedLog(Class<?> by) {
-        logger = (Logger) LoggerFactory.getLogger(by);
+        this(by.getName());
+    }
+
+    public CapturedLog(String name) {
+        logger = (Logger) LoggerFactory.getLogger(name);
         before = logger.getLevel();
         logger.setLevel(Level.INFO); // another test may have changed it
         start();
