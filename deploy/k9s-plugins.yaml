@@ -1,4 +1,5 @@
-# Keys for k9s: Shift-Y explains the selected pod or workload, and Shift-W advises on its requests and limits. They need kubectl kubepods.
+# Keys for k9s: Shift-Y explains the selected pod or workload, and Shift-W advises on its requests and limits. They need kubectl kubepods and sh,
+# and do not pass on k9s --as.
 # Copy this file to ~/.config/k9s/plugins/ (macOS: ~/Library/Application Support/k9s/plugins/), or add the entries to k9s's plugins.yaml.
 plugins:
   kubepods-explain:

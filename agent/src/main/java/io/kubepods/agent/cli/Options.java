@@ -109,14 +109,13 @@ public final class Options {
     @Option(
             names = "--kube.events",
             description =
-                    "Create an Event for OOM kills, leaks, and other terminations whose cause the agent knows, at most one per minute"
-                            + " for the same container and cause. Needs permission to create events.")
+                    "Create Events for leaks, OOM kills and other terminations with a known cause. The same Event is sent at most once a minute. Needs permission to create events.")
     private boolean events;
 
     @Option(
             names = "--kubelet.config",
             description =
-                    "Read the kubelet's configuration (/configz), for more exact audits and eviction values. Needs"
+                    "Read the kubelet's configuration (/configz), to know its eviction thresholds and to check more kernel files. Needs"
                             + " permission to get nodes/configz.")
     private boolean kubeletConfig;
 
@@ -157,8 +156,7 @@ public final class Options {
     @Option(
             names = "--web.kubernetes-auth",
             description =
-                    "Require a Kubernetes bearer token with permission to get /kubepods-exporter/* or, for metrics, their path"
-                            + " (nonResourceURLs). Needs"
+                    "Require a Kubernetes bearer token that may get the nonResourceURL /kubepods-exporter/*. A scraper needs only the path that it scrapes. Needs"
                             + " permission to create tokenreviews and subjectaccessreviews.")
     private boolean kubernetesAuth;
 
@@ -174,7 +172,7 @@ public final class Options {
             paramLabel = "NAME",
             defaultValue = "full",
             description =
-                    "Series to export: full, lean (for the supplied dashboards and rules), alerts, essential (throttling, memory, OOM kills and problems), or verdicts (only open alerts). Default: ${DEFAULT-VALUE}")
+                    "Series to export: full, lean (for the supplied dashboards and rules), alerts (for the classic alerts), essential (throttling, memory, OOM kills and problems), or verdicts (only open alerts). Default: ${DEFAULT-VALUE}")
     private String profile = "";
 
     @Option(
@@ -196,14 +194,15 @@ public final class Options {
             paramLabel = "DURATION",
             defaultValue = "150ms",
             description =
-                    "Warn if a CPU limit keeps delaying a container's work by this long, 100ms to 30s. Default: ${DEFAULT-VALUE}")
+                    "Warn if a CPU limit keeps delaying a container's work by this long. Range: 100ms to 30s. Default: ${DEFAULT-VALUE}")
     private String delayThreshold = "";
 
     @Option(
             names = "--memory.threshold",
             paramLabel = "PERCENT",
             defaultValue = "95%",
-            description = "Alert if a working set stays above this share of its limit, 50%% to 100%%. Default: 95%%")
+            description =
+                    "Alert if a working set stays above this share of its limit. Range: 50%% to 100%%. Default: 95%%")
     private String memoryThreshold = "";
 
     @Mixin

@@ -29,7 +29,7 @@ import java.util.function.ToLongFunction;
  */
 final class AdviceFamilies {
     private static final String OF_AN_HOUR =
-            " Before you lower a value, take its maximum over all replicas and several days. No series in the first 10 minutes, or if withheld.";
+            " To lower a setting, use this metric's maximum over all replicas and several days. No series while the need is unknown.";
 
     static final List<Family<Row>> CONTAINERS = containers(Profile.FULL);
     static final List<Family<PodRecommendation>> PODS = pods();
@@ -92,8 +92,7 @@ final class AdviceFamilies {
                 .with("cpu", row -> row.advice.isLowerBound(CPU) ? 1 : Double.NaN)
                 .with("memory", row -> row.advice.isLowerBound(MEMORY) ? 1 : Double.NaN);
         all.add("kubepods_container_recommendation_withheld", "reason", "setting")
-                .help(
-                        "1 if the container's need is unknown, so this request or limit must not be lowered. No series otherwise.");
+                .help("1 for each request or limit that must not be lowered, because the container's need is unknown.");
         for (Kind reason : EnumSet.range(Kind.NOT_OBSERVED, Kind.KILLED)) {
             String label = reason.name().toLowerCase(Locale.ROOT);
             boolean isOfBoth = reason == Kind.NOT_OBSERVED || reason == Kind.START_NOT_SEEN;

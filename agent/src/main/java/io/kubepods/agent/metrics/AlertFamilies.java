@@ -34,7 +34,7 @@ final class AlertFamilies {
         Families<OpenAlert> all = new Families<>(MetricGroup.PROBLEMS);
         all.add("kubepods_alert", OpenAlert::value)
                 .help(
-                        "One series for each open alert. Its labels do not change while the alert is open. Depending on the alert, the value counts terminations, waiting pods, seconds of throttling delay, or seconds until memory reaches a limit. The delay is 0 if the container never catches up. Other alerts have the value 1.");
+                        "One series for each open alert. Its labels do not change while the alert is open. The value depends on the alert: a count of terminations or waiting pods, a throttling delay in seconds, the seconds until memory is full, or just 1. An unknown delay is 0.");
         addLabels(all, podLabels);
         all.add("kubepods_alert_recommended_bytes", alert -> toSet(Resource.MEMORY, alert))
                 .help(
@@ -42,7 +42,7 @@ final class AlertFamilies {
         addLabels(all, podLabels);
         all.add("kubepods_alert_recommended_cores", alert -> toSet(Resource.CPU, alert))
                 .help(
-                        "CPU request or limit to set now, for the alert with the same labels. The label 'recommended' keeps the first value. +Inf if the limit is too low, but the node cannot spare more.");
+                        "CPU request or limit to set now, for the alert with the same labels. The value is +Inf if the limit is too low, but the node cannot spare more.");
         addLabels(all, podLabels);
         return all.toList();
     }

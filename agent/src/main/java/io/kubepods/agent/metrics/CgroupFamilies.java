@@ -65,8 +65,7 @@ final class CgroupFamilies<T> extends Families<T> {
         add(prefix + "drift", "file")
                 .group(MetricGroup.AUDIT)
                 .help("1 if a kernel file of SUBJECT does not match " + spec
-                        + ", 0 if it matches or a resize is in progress. No series without the file or the spec, or"
-                        + " until a new difference is confirmed.");
+                        + ", 0 if it matches or a resize is in progress. No series if the result is not known.");
         for (EnforcedFile file : files) {
             with(file.fileName(), state -> drift(audit.apply(state).verdict(file)));
         }
@@ -111,7 +110,7 @@ final class CgroupFamilies<T> extends Families<T> {
         // kubepods_container_cpu_periods_total, kubepods_pod_cpu_periods_total
         add(prefix + "cpu_periods_total", counter(limit, cpuStat, CpuStat.NR_PERIODS))
                 .help(
-                        "Periods of the CPU quota in which SUBJECT had something to run. The first idle period after them counts too (cpu.stat nr_periods).");
+                        "Periods of the CPU quota in which SUBJECT had something to run. One idle period after each busy stretch counts too (cpu.stat nr_periods).");
         // kubepods_container_cpu_throttled_periods_total, kubepods_pod_cpu_throttled_periods_total
         add(prefix + "cpu_throttled_periods_total", counter(limit, cpuStat, CpuStat.NR_THROTTLED))
                 .help("Periods at whose end SUBJECT was throttled by its own quota (cpu.stat nr_throttled).");
@@ -166,8 +165,9 @@ final class CgroupFamilies<T> extends Families<T> {
                                 ? Double.NaN
                                 : window.apply(state).waitMicros() / MICROS_PER_SECOND)
                 .help(
-                        "Average length of a throttling pause in the last minute, summed over CPUs. Covers " + whose
-                                + ". No series if no period ended throttled, or if over 10 % of the throttled time was in periods that did not end throttled.");
+                        "Throttled time divided by throttled periods, in the last minute. A pause of 50 ms on four CPUs counts as 200 ms. Covers "
+                                + whose
+                                + ". No series without throttling, or if the kernel's counters miss too many pauses.");
         // kubepods_container_cpu_throttle_tick_ratio, kubepods_pod_cpu_throttle_tick_ratio
         histogram(
                         prefix + "cpu_throttle_tick_ratio",

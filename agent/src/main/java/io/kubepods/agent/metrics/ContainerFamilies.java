@@ -46,7 +46,7 @@ final class ContainerFamilies {
                 .needs(Extra.PROCESSES)
                 .help("Position in the order in which the kernel would kill the containers' processes if the node"
                         + " ran out of memory now, 1 = first. The container's highest-scoring process decides. Its score is its RSS, swap and page tables, plus 0.1 % of all memory for each point of oom_score_adj (/proc/PID/status,"
-                        + " oom_score_adj). No series if the processes are hidden.");
+                        + " oom_score_adj). No series without hostPID.");
         findings(all);
         status(all);
         return all.toList();
@@ -56,7 +56,7 @@ final class ContainerFamilies {
         all.add("kubepods_container_finding", "finding")
                 .group(MetricGroup.AUDIT)
                 .help(
-                        "1 if the container's spec, or how it was applied, has this problem. PROBLEMS.md describes each.");
+                        "1 for each mistake in the container's spec or in its cgroup's settings. PROBLEMS.md describes each finding.");
         for (Finding finding : Finding.values()) {
             all.with(finding.label(), container -> container.audit().has(finding) ? 1 : Double.NaN);
         }
@@ -81,7 +81,7 @@ final class ContainerFamilies {
         all.add("kubepods_container_cpu_throttle_ticks_total", "throttled")
                 .group(MetricGroup.THROTTLE_HISTOGRAMS)
                 .help(
-                        "The ticks of cpu_throttle_tick_ratio in two groups: most = more than half of the periods were throttled, few = all other ticks. No series until the group 'most' has a tick.")
+                        "Ticks that cpu_throttle_tick_ratio has counted. The label is 'most' if more than half of the tick's periods were throttled. Most profiles export no series until 'most' has a tick.")
                 .with("few", container -> ticks(container, hasHistogram, each -> each.count() - each.mostlyThrottled()))
                 .with("most", container -> ticks(container, hasHistogram, TickHistogram::mostlyThrottled));
         all.add(
@@ -92,7 +92,7 @@ final class ContainerFamilies {
         all.add("kubepods_container_cpu_throttle_ratio_by_pod", ContainerState::podThrottleRatio)
                 .help(
                         "Share of periods in the last minute at whose end the pod's CPU limit throttled the container,"
-                                + " 0 to 1. The value is 0 if the container waited for less than 1 % of the minute. Exported only if a container has no limit, or the containers' limits add up to more than the pod's limit.");
+                                + " 0 to 1. The value is 0 if the container waited for less than 1 % of the minute. Exported only if the pod's limit is lower than what its containers may use together.");
         all.add(
                         "kubepods_container_cpu_burst_limit_seconds",
                         container ->
@@ -101,21 +101,20 @@ final class ContainerFamilies {
         all.add(
                         "kubepods_container_cpu_stalled_seconds_total",
                         container -> MetricUnits.seconds(container.stalledMicros()))
-                .help("Time the container had something to run while its own or an ancestor's quota throttled it,"
-                        + " summed over CPUs (cpu.stat.local). Before Linux 6.6, this is an estimate that starts at the container's throttled time when the agent first sees it. Each tick adds the container's or the pod's new throttled time, whichever is larger, even if the container was idle. No"
-                        + " estimate if only a quota above the pod applies.");
+                .help(
+                        "Time the container had something to run while its own or an ancestor's quota throttled it,"
+                                + " summed over CPUs (cpu.stat.local). Before Linux 6.6, the agent estimates this time from the throttling of the container and its pod.");
         all.add(
                         "kubepods_container_cpu_contention_ratio",
                         container -> Math.rint(1_000 * container.contention()) / 1_000)
                 .help(
-                        "Share of the last minute in which the container waited for CPUs that others used, 0 to 1 (cpu.pressure). Throttling and waits for the container's own threads do not count. No series if the container was idle, or if throttling hides the wait.");
+                        "Share of the last minute in which the container waited for CPUs that others used, 0 to 1 (cpu.pressure). Throttling and waits for the container's own threads do not count. No series if the container was idle or heavily throttled.");
         all.add(
                         "kubepods_container_cpu_contention_delay_seconds",
                         container ->
                                 Delay.roundUp(container.cpu().contentionDelay().seconds()))
                 .help(
-                        "Estimate of the longest delay that other work on the node added to the container's work in the last minute, without"
-                                + " throttling and steal time. No series below 100 ms, or while the container never catches up.");
+                        "Estimate of the longest delay that neighbours caused the container in the last minute. Throttling and steal time do not count. No series below 100 ms, or while the container never catches up.");
         all.add("kubepods_container_cpu_effective_limit_cores", ContainerState::effectiveCpuLimit)
                 .help("Lowest CPU limit of the container and its ancestors (cpu.max).");
         all.cpuWeight();

@@ -22,10 +22,8 @@ final class NodeFamilies {
     private static List<Family<NodeState>> all() {
         Families<NodeState> all = new Families<>();
         all.add("kubepods_node_info", node -> 1)
-                .help("Always 1. The labels have the kubelet's cgroup driver, the kernel release, the page size in"
-                        + " bytes, and how the container runtime converts CPU requests to cpu.weight: linear (runc"
-                        + " up to 1.3.1), quadratic (runc from 1.3.2, crun from 1.23), or unknown until a"
-                        + " container shows it.")
+                .help(
+                        "Always 1. The labels have the kubelet's cgroup driver, the kernel release, and the page size in bytes. The runtime's conversion of CPU requests to cpu.weight is linear (runc up to 1.3.1), quadratic (runc from 1.3.2, crun from 1.23), or unknown.")
                 .text("cgroup_driver", NodeState::cgroupDriver)
                 .text("cgroup_version", node -> "2")
                 .text("cpu_weight_conversion", NodeState::cpuWeightConversion)
@@ -64,13 +62,12 @@ final class NodeFamilies {
                         node -> node.memory().evictionThreshold())
                 .help(
                         "The kubelet evicts pods when memory.available falls below this (the higher of evictionHard and"
-                                + " evictionSoft). 0 = no eviction. Without the kubelet's configuration, the agent estimates evictionHard as memory.max of kubepods minus allocatable memory and huge pages. No series if this estimate may include reserved memory.");
+                                + " evictionSoft). 0 = no eviction. Without the kubelet's configuration, the agent estimates evictionHard: memory.max of kubepods - allocatable memory - huge pages. No series if the estimate is not reliable.");
         all.amount(
                         "kubepods_node_memory_until_eviction_bytes",
                         node -> node.memory().untilEviction())
-                .help("Memory left until the kubelet evicts pods, 0 = eviction is due. The smaller of memory.available"
-                        + " and allocatableMemory.available (memory.max of kubepods minus its working set), each minus"
-                        + " its threshold. No series without eviction or if the threshold is unknown.");
+                .help(
+                        "Memory left until the kubelet evicts pods, 0 = eviction is due. This covers the kubelet's two signals, memory.available and allocatableMemory.available. No series if eviction is turned off or its threshold is unknown.");
         all.amount(
                         "kubepods_node_system_memory_usage_bytes",
                         node -> node.memory().usedBySystem())

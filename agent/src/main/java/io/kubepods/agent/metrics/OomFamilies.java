@@ -65,9 +65,9 @@ final class OomFamilies {
         Families<T> all = new Families<>();
         all.amount(kills, subject -> counts.apply(subject).kills())
                 .help(
-                        "One OOM kill of a container usually adds 2 or more, so count kills with oom_incidents_total. This is the kernel's count of killed processes "
+                        "The kernel's count of OOM-killed processes "
                                 + where
-                                + ". The first victim of a group kill counts twice (memory.events oom_kill).");
+                                + " (memory.events oom_kill). One OOM usually adds 2 or more, because the first victim of a group kill counts twice. To count OOMs, use oom_incidents_total.");
         all.add(incidents, "cause")
                 .help("OOM incidents " + where
                         + ", by the limit that was hit. One incident may kill several processes. Incidents before the agent"

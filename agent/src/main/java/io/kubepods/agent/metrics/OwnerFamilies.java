@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 final class OwnerFamilies {
     static final List<Family<Accepted>> ACCEPTED = new Families<Accepted>()
             .add("kubepods_pod_accepted", each -> 1)
-            .help("1 for each problem that the pod's annotation " + Pod.ACCEPT
-                    + " accepts, whether the pod has it or not.")
+            .help("1 for each problem that the pod accepts with the annotation " + Pod.ACCEPT
+                    + ", even if the problem does not occur.")
             .text("problem", Accepted::problem)
             .toList();
 
@@ -50,8 +50,8 @@ final class OwnerFamilies {
     static List<Family<Pod>> terminated(Map<String, String> podLabels) {
         Families<Pod> all = new Families<>();
         all.add("kubepods_pod_terminated_info", pod -> 1)
-                .help("1 for a pod that ended abnormally and has no cgroup any more. The labels have its workload, and"
-                        + " the pod's labels that --kube.pod-labels names.")
+                .help(
+                        "1 for a pod that ended abnormally and has no cgroup any more. The series has the pod's workload, and the labels listed in --kube.pod-labels.")
                 .text("workload_kind", pod -> pod.workload().kind())
                 .text("workload", pod -> pod.workload().name());
         podLabels.forEach(

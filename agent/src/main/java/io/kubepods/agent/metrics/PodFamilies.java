@@ -50,8 +50,8 @@ final class PodFamilies {
         all.memoryUsage();
         all.amount("kubepods_pod_unattributed_memory_bytes", pod -> UnattributedMemory.of(cgroup(pod)))
                 .needs(Extra.SANDBOX_MEMORY)
-                .help("Memory of SUBJECT that belongs to no running container, without page cache: files that a removed"
-                        + " container has left in memory volumes (emptyDir with medium Memory).");
+                .help(
+                        "Size of the files that removed containers have left in the memory volumes of SUBJECT (emptyDir with medium Memory).");
         all.memoryLimit(memoryLimit(profile));
         all.memoryHigh(pod -> sample(pod).single(CgroupFile.MEMORY_HIGH));
         all.memoryEvents((pod, key) -> sample(pod).memoryEventsLocal(key));
@@ -97,8 +97,7 @@ final class PodFamilies {
                 .help("Attempts to connect to the pod that the kernel dropped for any reason, including"
                         + " tcp_listen_overflows.");
         all.add("kubepods_pod_sockets", "type")
-                .help("Sockets of the pod: tcp = open TCP sockets, tcp_time_wait = closed connections that wait for"
-                        + " late packets and keep their port, udp.")
+                .help("Sockets of the pod by type. tcp_time_wait counts closed connections that still hold their port.")
                 .with("tcp", network(NetworkNamespace::tcpSockets))
                 .with("tcp_time_wait", network(NetworkNamespace::timeWaitSockets))
                 .with("udp", network(NetworkNamespace::udpSockets));
@@ -123,13 +122,13 @@ final class PodFamilies {
                 .text("workload", pod -> workload(pod).name());
         all.add("kubepods_pod_eviction_rank", pod -> pod.evictionRank() == 0 ? Double.NaN : pod.evictionRank())
                 .help("Position in the order in which the kubelet would evict pods if memory ran short now, 1 ="
-                        + " first. Pods whose working set exceeds their request come first. Within that group and among the rest, pods are sorted by lowest priority, and then by largest excess. No series for static and critical"
+                        + " first. Pods whose working set exceeds their request come first. Next, a lower priority decides, and then a larger excess over the request. No series for static and critical"
                         + " pods.");
         all.add(
                         "kubepods_pod_cpu_request_cores",
                         pod -> MetricUnits.cores(info(pod).resources().requests()))
                 .help(
-                        "CPU request of SUBJECT as granted by the node. This is the containers' sum or the init containers' largest need, whichever is higher. A pod-level request replaces both. The pod's overhead is added.");
+                        "CPU request of SUBJECT as granted by the node. This is the sum of the containers' requests, unless an init container needs more or the pod has its own request. The pod's overhead is added.");
         all.amount(
                         "kubepods_pod_memory_request_bytes",
                         pod -> info(pod).resources().requests().memoryBytes())

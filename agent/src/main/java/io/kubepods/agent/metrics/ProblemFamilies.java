@@ -24,7 +24,7 @@ final class ProblemFamilies {
     static final List<Family<OngoingProblem>> ALL = new Families<OngoingProblem>(MetricGroup.PROBLEMS)
             .add("kubepods_container_problem", problem -> 1)
             .help(
-                    "1 for each problem that explain shows, by its id. A problem of the whole pod has no container."
+                    "1 for each current problem. PROBLEMS.md lists the values of the label 'problem'. A problem of the whole pod has no container label."
                             + " severity is critical, warning or info. suspected is true if the agent cannot prove the problem.")
             .text("problem", OngoingProblem::id)
             .text("severity", problem -> problem.level().label())
@@ -33,7 +33,7 @@ final class ProblemFamilies {
 
     static final List<Family<List<OngoingProblem>>> NODE = new Families<List<OngoingProblem>>(MetricGroup.PROBLEMS)
             .add("kubepods_node_problems", List::size)
-            .help("Number of series of kubepods_container_problem. 0 shows that the agent has looked for problems.")
+            .help("Number of series of kubepods_container_problem. 0 means that the agent has found no problem.")
             .toList();
 
     /** For the containers whose forecast {@link MemoryGrows#isNews is a problem}. */
@@ -45,7 +45,7 @@ final class ProblemFamilies {
         Families<ContainerState> all = new Families<>();
         all.add("kubepods_container_memory_time_to_limit_seconds", "limit")
                 .help(
-                        "Time until the container's memory reaches this limit, if it keeps growing as it does. Exported only with the problem memory_grows, and not for a leak that has already caused an OOM kill.");
+                        "Time until the container's memory reaches its nearest limit, at the current rate of growth. Exported only with the problem memory_grows, and not for a leak that has already caused an OOM kill.");
         for (Forecast.Limit limit : Forecast.Limit.values()) {
             all.with(limit.name().toLowerCase(Locale.ROOT), container -> {
                 Forecast forecast = requireNonNull(container.forecast());

@@ -26,12 +26,12 @@ final class RequestFamilies {
     static final List<Family<Row>> ALL = new Families<Row>()
             .add("kubepods_container_cpu_request_cores", row -> MetricUnits.cores(row.requests))
             .help(
-                    "CPU request of the container as granted by the node, also while it does not run. init is true for an init"
+                    "CPU request of the container as granted by the kubelet. A stopped container has a series too. init is true for an init"
                             + " container that is not a sidecar. No series without a request.")
             .text("init", Row::init)
             .amount("kubepods_container_memory_request_bytes", row -> row.requests.memoryBytes())
             .help(
-                    "Memory request of the container as granted by the node, also while it does not run. No series without a request.")
+                    "Memory request of the container as granted by the kubelet. A stopped container has a series too. No series without a request.")
             .text("init", Row::init)
             .toList();
 

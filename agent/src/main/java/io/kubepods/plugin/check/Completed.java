@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /** Reports a pod that has ended, unless a termination says why. */
 final class Completed implements PodCheck {
-    static final Kind COMPLETED =
-            new Kind("completed", Check.Scope.POD, "A note: the pod or Job has done its work.", "Nothing.");
+    static final Kind COMPLETED = new Kind(
+            "completed", Check.Scope.POD, "The pod or Job has done its work. This is only a note.", "Nothing.");
 
     @Override
     public List<Kind> kinds() {

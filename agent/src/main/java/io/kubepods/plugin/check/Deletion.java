@@ -20,8 +20,11 @@ final class Deletion implements PodCheck {
             Check.Scope.POD,
             "The pod was deleted, but still exists two minutes after the end of its grace period. A pod with a finalizer is reported after 30 s.",
             "Look at the controller of its finalizer, or at the kubelet.");
-    static final Kind TERMINATING =
-            new Kind("terminating", Check.Scope.POD, "A note: the pod is being deleted, and is not late.", "Wait.");
+    static final Kind TERMINATING = new Kind(
+            "terminating",
+            Check.Scope.POD,
+            "The pod is being deleted, and has not taken too long yet. This is only a note.",
+            "Wait.");
 
     /** For the kubelet to clean up after the grace period. */
     private static final Duration CLEANUP = Duration.ofSeconds(30);

@@ -16,7 +16,7 @@ final class IgnoredAnnotations implements PodCheck {
     static final Kind ANNOTATION_IGNORED = new Kind(
             "annotation_ignored",
             Check.Scope.POD,
-            "A note: one of our annotations has no effect. It is on the workload instead of its pods, or its key is misspelt.",
+            "One of our annotations has no effect. It is on the workload instead of its pods, or its key is misspelt. This is only a note.",
             "Put it into the pod's template, with the right key.");
 
     private static final List<String> KEYS = List.of(Pod.ACCEPT, Pod.DELAY_THRESHOLD, Pod.MEMORY_THRESHOLD);

@@ -21,7 +21,7 @@ final class KeptRunning implements PodCheck {
             "kept_running",
             Check.Scope.POD,
             "Some containers have finished, but others still run and keep the pod from completing. It is only a note until the running containers have been idle for a minute.",
-            "Make a sidecar an init container with `restartPolicy: Always`.");
+            "Move the sidecar to `initContainers`, with `restartPolicy: Always`.");
 
     private static final Duration LONG = Duration.ofMinutes(1);
 

@@ -38,8 +38,11 @@ public final class Startup implements PodCheck {
             Check.Scope.POD,
             "A container cannot start because of its image, its configuration, a volume or the pod's sandbox. It is also reported if the pod's setup takes two minutes, an init container takes five minutes, or a sidecar's start takes one minute.",
             "Fix what the kubelet's message says. The kubelet keeps trying.");
-    public static final Kind STARTING =
-            new Kind("starting", Check.Scope.POD, "A note: the pod is starting, and is not late.", "Wait.");
+    public static final Kind STARTING = new Kind(
+            "starting",
+            Check.Scope.POD,
+            "The pod is starting, and has not taken too long yet. This is only a note.",
+            "Wait.");
 
     /** A first failed attempt to mount a volume or to create the sandbox is common. */
     private static final Duration FIRST_RETRIES = Duration.ofSeconds(15);

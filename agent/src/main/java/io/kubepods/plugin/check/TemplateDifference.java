@@ -16,7 +16,7 @@ public final class TemplateDifference implements Amendment {
     public static final Kind DIFFERS_FROM_TEMPLATE = new Kind(
             "differs_from_template",
             Check.Scope.POD,
-            "A request or limit of the pod differs from its workload's template. It is only a note, unless the pod's value is below the template's and the container is short of that resource.",
+            "A request or limit of the pod differs from its workload's template. It is a problem if the pod has the lower value and suffers from it. Otherwise it is only a note.",
             "Change it where it is set: in a webhook, an autoscaler or a LimitRange.");
 
     @Override

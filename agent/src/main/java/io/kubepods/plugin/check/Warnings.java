@@ -26,7 +26,7 @@ final class Warnings implements Amendment {
     static final Kind WARNING = new Kind(
             "warning",
             Check.Scope.POD,
-            "A note: the pod has a warning Event that no other problem explains, such as an occasional probe failure.",
+            "The pod has a warning Event that no other problem explains, such as an occasional probe failure. This is only a note.",
             "Read it.");
 
     private static final int MAX_NOTES = 3;

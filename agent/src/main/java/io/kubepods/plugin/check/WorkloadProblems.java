@@ -37,7 +37,7 @@ public final class WorkloadProblems {
     public static final Kind WORKLOAD_FAILED = new Kind(
                     "workload_failed",
                     Check.Scope.POD,
-                    "A Job has failed, a rollout has passed its progress deadline or waits without pods, or a CronJob cannot start its Jobs.",
+                    "A Job has failed, or a CronJob cannot start its Jobs. Or a rollout has passed its progress deadline, or creates no pods.",
                     "Fix the problems of its pods, or the error in the controller's message.")
             .with(Trait.FOLLOWS_PODS);
     public static final Kind PODS_NOT_CREATED = new Kind(
@@ -48,7 +48,7 @@ public final class WorkloadProblems {
     static final Kind WORKLOAD_IDLE = new Kind(
             "workload_idle",
             Check.Scope.POD,
-            "A note: the workload is suspended, paused, scaled to 0, or has nothing to run now.",
+            "The workload is suspended, paused, scaled to 0, or has nothing to run now. This is only a note.",
             "Nothing, if that is intended.");
 
     static final List<Kind> KINDS = List.of(

@@ -31,7 +31,7 @@ class CommandLineContractTest {
     private static final Pattern FLAG =
             Pattern.compile("(?ms)^(?: {6}|  (-\\w), )(--[\\w.-]+)(=[\\w:]+)?\\s(.*?)(?=^(?: {6}|  -\\w, )--|^$|\\z)");
 
-    private static final Pattern DEFAULT = Pattern.compile("(?i)\\bdefault:? +(\\S+)\\s*$");
+    private static final Pattern DEFAULT = Pattern.compile("(?i)\\bdefault:?\\s+(\\S+)\\s*$");
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();

@@ -22,15 +22,15 @@ class ProblemsPageTest {
 
             <!-- Generated from the checks by ProblemsPageTest. -->
 
-            `kubectl kubepods explain` reports all of these problems. The agent's pages, local commands and metrics have only the first two groups.
+            `kubectl kubepods explain` reports all of these problems. The agent itself reports only the first two groups of the table.
             The ids are stable; the sentences may change.
 
             | group | problems |
             | --- | --- |
             %s
 
-            - The worst problem comes first. `top` shows its `severity` in the column `trouble`.
-            - If one problem causes another, only the first is listed. Its evidence names the second.
+            - Answers list the worst problem first. `kubectl kubepods top` shows its severity in the column `trouble`.
+            - If one problem causes another, only the cause is listed. Its evidence names the effect.
             - `top` leaves out deleted pods. `incidents` and `explain` still have their terminations.
             - "No problem found" covers only what was checked. A check that lacks its input is listed under "Not checked".
 
@@ -43,7 +43,7 @@ class ProblemsPageTest {
             - An **incident** is one moment in which something was killed or terminated abnormally. An OOM incident can kill several processes.
             - An **alert** is [a message](../deploy/rules/README.md) about a problem that lasts, or about an OOM kill or an eviction.
 
-            A problem's severity says how bad it is for one pod, and an alert's says whether to wake the person on call. So a pod that is down has a critical
+            A problem's severity, from 0 to 100, says how bad it is for one pod. An alert's severity says whether to wake the person on call. So a pod that is down has a critical
             problem, but its alert is a warning, because other replicas may still serve.
 
             ## Severity
@@ -51,19 +51,18 @@ class ProblemsPageTest {
             | level | `severity` | meaning |
             | --- | --- | --- |
             | critical | from 70 | The pod is down, or was just killed again. |
-            | warning | from 20 | It was killed once, is not ready, or is held back. Or it is near a limit, and no setting such as `-Xmx` will stop it first. |
-            | info | from 1 | It is held back a little, a termination was planned, or a setting is risky. |
-            | note | 0 | The cause is gone, the owner accepts it, or a risk is far away or may be a warm-up. |
+            | warning | from 20 | The pod was killed once, is not ready, is slowed down, or will probably reach a limit. |
+            | info | from 1 | The pod is slowed down a little, a termination was planned, or a setting is risky. |
+            | note | 0 | The problem is over, accepted by the pod's owner, or only a distant risk. |
 
             A termination has its full severity for ten minutes, and then half of it. It becomes a note:
 
             - an hour later, if the container runs again
-            - when its Job has succeeded. The agent cannot see a retry that succeeds on another node. So it stops exporting the error of a Job's pod after ten minutes
+            - when its Job has succeeded. The agent cannot see retries on other nodes, so it exports a Job's error for only ten minutes
             - for an OOM kill, when the container runs with a higher limit
-            - when a container failed within five minutes of its start, and its next instance is ready and has run twice as long.
-              The agent waits at least a minute after the first restart, and up to ten minutes after many restarts
+            - for a crash in a container's first five minutes, when the restarted container is ready and has run twice as long as the crashed one
 
-            A new CPU limit starts new counts of throttling.
+            Throttling under an earlier CPU limit no longer counts.
 
             ## Accept a problem
 
@@ -75,9 +74,9 @@ class ProblemsPageTest {
                 kubepods-exporter/accept: throttled, memory_near_limit
             ```
 
-            The name of an alert, such as `KubepodsThrottledTooLong` or `ThrottledTooLong`, accepts all problems that can open it. The alert's label, such as `oom`, does the same, unless a problem has that id.
-            `throttled` also accepts `throttled_in_bursts` and `pod_throttled`. Other problems stay, even if an accepted one causes them. So a pod in
-            CrashLoopBackOff still gets `not_running`. Counters and the agent's log have every termination. An accepted problem does not alert.
+            The name of an alert, such as `KubepodsThrottledTooLong` or `ThrottledTooLong`, accepts all problems that can open it. So does the value of its label `alert`, such as `oom`.
+            `throttled` also accepts `throttled_in_bursts` and `pod_throttled`. Other problems stay: if accepted OOM kills lead to
+            CrashLoopBackOff, the pod still gets `not_running`. An accepted problem does not alert, but the counters and the agent's log still have it.
             """;
 
     @Test

@@ -14,14 +14,12 @@ public enum Level {
 
     /** Features that are absent below some level. */
     public enum Feature {
-        CGROUPS(
-                MINIMAL,
-                "CPU, throttling, memory, pressure and limits of containers, pods and slices; the node's memory"),
+        CGROUPS(MINIMAL, "CPU, throttling, memory, pressure and limits"),
         OOMS(MINIMAL, "OOM kills, and whose limit it was"),
-        DRIFT(MINIMAL, "drift of the cgroups' files"),
+        DRIFT(MINIMAL, "cgroup files that differ from the spec (drift)"),
         NETWORK(STANDARD, "network traffic of pods and of the node; the pods' TCP connections and sockets"),
         SCORES(STANDARD, "`oom_score_adj` and its drift, `oom_score`, `oom_rank`"),
-        VICTIM(FULL, "the victim of an OOM, and what was charged");
+        VICTIM(FULL, "the OOM-killed process, and what filled the memory");
 
         private final Level from;
         private final String what;

@@ -16,8 +16,8 @@ public record AuditFinding(Finding finding) implements Check {
     @Override
     public Kind kind() {
         Words words = words();
-        String when = (words.severity == 0 ? "A note, which the plugin shows with `-o wide`. " : "") + words.evidence
-                + " " + words.details;
+        String when =
+                (words.severity == 0 ? "Only `-o wide` shows this note. " : "") + words.evidence + " " + words.details;
         return new Kind(finding.label(), Scope.CONTAINER, when.strip(), words.fix).with(Trait.OF_STYLE);
     }
 
@@ -45,15 +45,14 @@ public record AuditFinding(Finding finding) implements Check {
                         "with CPU limits the pod would be Guaranteed",
                         "This container has a memory limit, but neither a CPU request nor a CPU limit.",
                         "Set requests.cpu and limits.cpu to the same value. If the pod should be Burstable, set only the request.",
-                        "Every container of the pod has a memory limit equal to its request. As a Burstable pod, its oom_score_adj depends on its memory"
-                                + " request instead of being -997, and the container gets the lowest CPU weight.");
+                        "All memory limits of the pod equal their requests, so only CPU keeps the pod from being Guaranteed. A Burstable pod has less protection from OOM kills. The container also gets the lowest CPU weight.");
             case SIDECAR_DEMOTES_POD ->
                 new Words(
                         0,
                         "without this container the pod would be Guaranteed",
                         "All other containers have CPU and memory limits equal to their requests.",
                         "Set its limits equal to its requests.",
-                        "This one, which is not the first, makes the whole pod Burstable. That also raises the main container's oom_score_adj.");
+                        "This sidecar makes the whole pod Burstable. That also raises the main container's oom_score_adj.");
             case MEMORY_LIMIT_IN_MEGABYTES ->
                 new Words(
                         0,
@@ -65,14 +64,14 @@ public record AuditFinding(Finding finding) implements Check {
                 new Words(
                         0,
                         "its CPU limit is below 10m",
-                        "The kernel accepts no lower limit, so the container gets 10m: 1 ms of CPU time in every 100 ms.",
+                        "The kernel accepts no CPU limit below 10m, so the container gets 10m: 1 ms of CPU time in every 100 ms.",
                         "Raise the limit, or remove it.",
                         "");
             case FRACTIONAL_CPU_LIMIT ->
                 new Words(
                         0,
                         "its CPU limit is no whole number",
-                        "The limit is above one core, and has a fraction. Language runtimes that derive their number of threads from it round up, and the threads use up"
+                        "The limit is above one core, and has a fraction. Some language runtimes round it up to choose their number of threads. These threads then use up"
                                 + " the quota before the period ends.",
                         "Set a whole number, or set the runtime's number of threads.",
                         "");
@@ -89,14 +88,14 @@ public record AuditFinding(Finding finding) implements Check {
                         "memory.oom.group was reset",
                         "memory.oom.group is 0, but the kubelet had set it to 1. Now an OOM kills one process and leaves the others of the container running.",
                         "Restart the pod. Until the container runtime is updated, do not run systemctl daemon-reload on nodes with pods.",
-                        "A reload resets the file if the runtime wrote it without telling systemd (runc up to 1.5.1). It is reported only if the agent is sure that the file was 1. The agent knows that from the kubelet's version or configuration, from a newer container, or from an earlier read.");
+                        "systemctl daemon-reload resets the file if the runtime wrote it without telling systemd (runc up to 1.5.1). It is reported only if the agent is sure that the file was 1.");
             case STALE_MEMORY_QOS ->
                 new Words(
                         IN_KERNEL,
                         "still has values from MemoryQoS",
                         "MemoryQoS is now switched off in the kubelet, but memory.high, memory.low or memory.min is still set.",
                         "Restart the pod.",
-                        "The kernel slows the container down at memory.high, which its spec does not contain. This check needs `--kubelet.config`.");
+                        "The kernel still slows the container down at memory.high. This check needs `--kubelet.config`.");
             case MEMORY_PROTECTION_BROKEN ->
                 new Words(
                         IN_KERNEL,
@@ -108,7 +107,7 @@ public record AuditFinding(Finding finding) implements Check {
                 new Words(
                         IN_KERNEL,
                         "its page cache cannot be reclaimed",
-                        "memory.min equals memory.max, and at least half of it is page cache.",
+                        "memory.min equals memory.max, and page cache fills at least half of the limit.",
                         "Set the memory limit above the request.",
                         "The container can be OOM-killed while its memory is full of files.");
         };

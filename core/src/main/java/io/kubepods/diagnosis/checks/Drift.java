@@ -14,7 +14,7 @@ public final class Drift implements Check {
         return new Kind(
                         "drift",
                         Scope.POD_AND_CONTAINERS,
-                        "A kernel file of the pod or a container does not match the spec in two reads in a row. If the file was right before, it must differ for 30 s, because a resize may reach the kernel before the agent."
+                        "A kernel file of the pod or a container does not match the spec in two reads in a row. The agent allows 30 s for a resize that it has not seen yet."
                                 + " It is only a note if the kubelet's version is too new for this agent.",
                         "Find out what wrote it: a tool on the node, an NRI plugin, or a resize that failed. A new pod gets the spec's values.")
                 .alerts(Trigger.afterMinutes(Alert.PROBLEM, 29));

@@ -28,8 +28,7 @@ public final class NotRunning implements Check {
         return new Kind(
                         ID,
                         Scope.CONTAINER,
-                        "A container waits because of an error, or for more than two minutes. The plugin reports this as `not_started`. If a main"
-                                + " container has not succeeded and has no cgroup, but the agent saw no abnormal termination, this is only a note.",
+                        "A container is in the state Waiting with an error, or has been in that state for two minutes. The plugin reports this as `not_started`. If a container has no cgroup and the agent knows no reason, this is only a note.",
                         FIX)
                 .with(Trait.OF_STATUS, Trait.FOLLOWS_TERMINATION, Trait.IN_CURRENT_LOG)
                 .alerts(Trigger.STAYS_DOWN);

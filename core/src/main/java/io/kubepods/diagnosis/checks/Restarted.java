@@ -15,7 +15,7 @@ public final class Restarted implements Check {
         return new Kind(
                         ID,
                         Scope.CONTAINER,
-                        "A note: the container was restarted, but the agent knows of no abnormal termination. Its spec may have changed.",
+                        "The container was restarted, but the agent knows of no abnormal termination. Its spec may have changed. This is only a note.",
                         "`kubectl logs --previous` has the log of the last instance.")
                 .with(Trait.FOLLOWS_TERMINATION);
     }

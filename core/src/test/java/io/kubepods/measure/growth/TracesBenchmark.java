@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replays the memory of public services: {@code -Dtraces=FOLDER}. docs/benchmarks.md has the sources and the results. */
+/**
+ * Replays the memory of public services. docs/benchmarks.md has the sources and the results. {@code -Dtraces=FOLDER} must have google.csv.gz and
+ * nezha.csv.gz, with one {@link PublicTrace} on each line.
+ */
 class TracesBenchmark {
     private static final int MINUTE = 60;
     private static final int HOUR = 3_600;

@@ -19,7 +19,7 @@ public record ServiceProblems(Service service, Services all) {
     public static final Check.Kind SERVICE_MISMATCH = new Check.Kind(
             "service_mismatch",
             Check.Scope.POD,
-            "A Service's selector narrowly misses a workload and selects no pod, or none of the Service's ports reaches its pods. It is only a note if the Service just has no pods, or if only some ports are wrong.",
+            "A Service's selector has a small mistake and selects no pod, or none of its ports reaches its pods. It is only a note if the plugin finds no mistake in the selector, or if some ports work.",
             "Correct the Service's selector, `targetPort` or protocol.");
 
     private static final int SEVERITY = 75;

@@ -28,7 +28,7 @@ public final class HangingJob {
     public static final Kind JOB_HANGS = new Kind(
                     "job_hangs",
                     Check.Scope.POD,
-                    "A CronJob's Job is still running after three times as long as any earlier Job took. It is reported once three later runs were due, or an hour after the next run was due.",
+                    "A CronJob's Job is still running after three times as long as any earlier Job took. The plugin reports it when the third following run is due, or an hour after the first.",
                     "Delete the Job, and set `activeDeadlineSeconds` in the `jobTemplate`.")
             .with(Trait.FOLLOWS_PODS);
 

@@ -44,9 +44,9 @@ public final class CpuContention implements Check {
                         ID,
                         Scope.RUNNING_CONTAINER,
                         "Other work on the node keeps the container waiting for CPUs. The container was delayed by 200 ms in 3 of the last 15 minutes, or waited for a quarter of the last minute."
-                                + " The threshold of 200 ms is 4/3 of `--throttle.delay-threshold`. The check ignores throttling, delays of a Job, and delays in a container's first five minutes. If steal time explains the wait, `cpu_stolen` is reported instead."
+                                + " A higher `--throttle.delay-threshold` also raises the 200 ms. The check ignores throttling, delays of a Job, and delays in a container's first five minutes. If steal time explains the wait, `cpu_stolen` is reported instead."
                                 + " A pod that accepts `throttled` accepts this too.",
-                        "Raise `requests.cpu`, which decides its share of a busy node. If another workload has `cpu_hog`, its limit helps too.",
+                        "Raise `requests.cpu`, which decides its share of a busy node. If another workload has `cpu_hog`, giving that workload a limit helps too.",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE)
                 .alerts(

@@ -27,7 +27,7 @@ public final class ThrottledInBursts implements Check {
         return new Kind(
                         "throttled_in_bursts",
                         Scope.RUNNING_CONTAINER,
-                        "Requests that arrive in a burst are slow, although averages look fine. Less than 25 % of all periods were throttled, but in some seconds at least half were. The check needs one such second in the last minute, or 36 in the last hour. It is a warning under the same conditions as `throttled`, however few periods are throttled.",
+                        "Requests that arrive in a burst are slow, although averages look fine. Less than 25 % of all periods were throttled. But the last minute had a second in which half of the periods were throttled, or the last hour had 36 such seconds. It is a warning under the same conditions as `throttled`, however few periods are throttled.",
                         "Raise `limits.cpu` if this is a warning. The limit must cover the bursts, and the request can stay.",
                         Set.of(ListenOverflows.class))
                 .alerts(LimitDelay.TRIGGER);

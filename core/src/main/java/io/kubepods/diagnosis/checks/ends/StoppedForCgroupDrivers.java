@@ -20,8 +20,7 @@ public final class StoppedForCgroupDrivers implements Check {
         return new Kind(
                         ID,
                         Scope.END,
-                        "A container outside its pod's cgroup ended after a signal, or with exit code 0. If the cgroup drivers differ, the pod's cgroup is"
-                                + " empty. systemd may then remove controllers from that cgroup, and the kubelet restarts the pod to restore them.",
+                        "The container was stopped, and the kubelet and the runtime use different cgroup drivers. Containers then run outside their pod's cgroup, which stays empty. systemd may then remove controllers from that cgroup, and the kubelet restarts the pod to restore them.",
                         CgroupDrivers.FIX,
                         Set.of(CgroupDrivers.class))
                 .with(Trait.MAY_BE_UNPROVEN)

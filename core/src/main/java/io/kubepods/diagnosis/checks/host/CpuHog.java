@@ -31,8 +31,8 @@ public final class CpuHog implements Check {
                         ID,
                         Scope.POD,
                         "Other pods wait for CPUs, and this pod's workload is [the culprit](../deploy/rules/README.md#kubepodsnodecpucontention)."
-                                + " The workload does work that can wait, such as batch work. It uses more CPU above its requests than all other workloads together. A container's first minute does not count.",
-                        "Give it a CPU limit, and accept `throttled`. If it serves clients, accept `cpu_hog` instead.",
+                                + " Its work is not urgent, and it uses far more CPU than it requests.",
+                        "Give it a CPU limit, and accept `throttled`. If clients do wait for it, set no limit, and accept `cpu_hog`.",
                         Set.of(CpuContention.class, Throttled.class, ThrottledInBursts.class, PodThrottled.class))
                 .with(Trait.HARMS_NODE);
     }

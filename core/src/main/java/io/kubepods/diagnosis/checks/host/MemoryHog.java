@@ -40,8 +40,7 @@ public final class MemoryHog implements Check {
         return new Kind(
                         ID,
                         Scope.POD,
-                        "The pod's workload is the main cause of a memory shortage. If other pods wait for memory, the workload must use more memory above its requests than all other workloads together. Page cache does not count."
-                                + " If other pods were evicted or OOM-killed in the last ten minutes, this pod must use at least 50 % more than it requests. After an eviction or a kill, the pod is reported even if it has freed the memory.",
+                        "Other pods wait for memory, and this workload uses more than it requests. Its excess is larger than the excess of all other workloads combined. Page cache does not count. A pod is also reported for ten minutes if it has caused an eviction or a node's OOM, and used 50 % more than its request.",
                         FIX)
                 .with(Trait.HARMS_NODE);
     }

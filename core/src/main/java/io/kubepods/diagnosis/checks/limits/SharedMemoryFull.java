@@ -26,7 +26,7 @@ public final class SharedMemoryFull implements Check {
         return new Kind(
                         "shared_memory_full",
                         Scope.POD,
-                        "90 % of the pod's `/dev/shm` are used. It has 64 MiB unless a volume replaces it. Measuring it needs the level `full` and Linux 5.12. Otherwise the agent suspects this problem if the pod has about 64 MiB of shared memory.",
+                        "90 % of the pod's `/dev/shm` are used. It has 64 MiB unless a volume replaces it. Measuring it needs the privilege level `full` and Linux 5.12. Without these, the agent suspects this problem if the pod has about 64 MiB of shared memory.",
                         "Mount an `emptyDir` with `medium: Memory` at `/dev/shm`, or raise its `sizeLimit`.")
                 .with(Trait.MAY_BE_UNPROVEN);
     }

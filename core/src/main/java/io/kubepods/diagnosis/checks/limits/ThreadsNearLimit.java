@@ -15,7 +15,7 @@ public final class ThreadsNearLimit implements Check {
                         "threads_near_limit",
                         Scope.POD_AND_CONTAINERS,
                         "The pod or a container has 90 % of the threads that its `pids.max` allows. At the limit, it cannot start threads or processes.",
-                        "Look for a leak of threads. Zombies need an init process. The node's operator can raise the kubelet's `podPidsLimit`, or the runtime's limit for a container.")
+                        "Look for a leak of threads. Zombie processes count too, and an init process removes them. The node's operator can raise the kubelet's `podPidsLimit`, or the runtime's limit for a container.")
                 .alerts(Trigger.afterMinutes(Alert.PROBLEM, 4));
     }
 

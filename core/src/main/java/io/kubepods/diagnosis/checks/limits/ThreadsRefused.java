@@ -27,7 +27,7 @@ public final class ThreadsRefused implements Check {
                 Scope.POD_AND_CONTAINERS,
                 "The kernel refused a new thread or process at the `pids.max` of the container, of its pod, or of all pods. After five minutes"
                         + " without a refusal this is only a note.",
-                "Look for a leak of threads. Zombies need an init process. The node's operator can raise the limit.",
+                "Look for a leak of threads. Zombie processes count too, and an init process removes them. The node's operator can raise the limit.",
                 Set.of(ThreadsNearLimit.class));
     }
 

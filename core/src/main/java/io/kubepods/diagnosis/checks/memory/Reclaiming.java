@@ -46,8 +46,8 @@ public final class Reclaiming implements Check {
         return new Kind(
                         ID,
                         Scope.RUNNING_CONTAINER,
-                        "The container is at its own or its pod's memory limit. Either it keeps rereading files, or it has almost no page cache and waits for memory. A wait counts if it takes 5 % of the last minute or of the last five minutes. If the container only reads or writes new files, this is just a note.",
-                        "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` has a value, which is at most half of the node for page cache. If no limit is enough, accept the problem.",
+                        "The container is at its own or its pod's memory limit. Either it keeps rereading files, or it has almost no page cache and waits for memory at least 5 % of the time. If the container only reads or writes new files, this is just a note.",
+                        "Raise `limits.memory`, or the pod's limit if that is the one it reaches. `advise` recommends a limit. It allows at most half of the node's memory for page cache. If no limit is enough, accept the problem.",
                         Set.of(IoWait.class, DiskHog.class, CpuContention.class, CpuHog.class, ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM)
                 .alerts(Trigger.afterMinutes(Alert.RECLAIMING, 4));

@@ -26,7 +26,7 @@ public final class HeapTooLarge implements Check {
         return new Kind(
                         "heap_too_large",
                         Scope.RUNNING_CONTAINER,
-                        "The heap of a JVM, Node.js or .NET can grow above the memory limit, or too close to it. The limit must be a sixth larger than a small heap, and about a tenth larger than a large heap. Otherwise the container is OOM-killed before its heap is full. The problem is also reported if `GOMEMLIMIT` is above the limit."
+                        "The heap of a JVM, Node.js or .NET can grow above the memory limit, or too close to it. The limit must exceed a large heap by about 10 %, and a small heap by 17 % or more. Otherwise the container is OOM-killed before its heap is full. The problem is also reported if `GOMEMLIMIT` is above the limit."
                                 + " If a JVM seems to have sized its heap by the node's memory, the problem is reported as a suspicion.",
                         "Raise `limits.memory`. Lower the heap's maximum only if the program's data still fits.")
                 .with(Trait.MAY_BE_UNPROVEN);
