@@ -7,7 +7,7 @@ import static io.kubepods.dashboards.Table.withLabel;
 import java.util.stream.Stream;
 
 /**
- * Tables of what to change. The only new value that they show is a higher limit, as in the alerts. Other values depend on the spec and the
+ * Tables of what to change. They recommend only higher limits, as the alerts do. Other values depend on the spec and the
  * autoscalers, which only {@code advise} can read.
  */
 final class AdviceTables {

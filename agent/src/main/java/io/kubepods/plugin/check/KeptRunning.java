@@ -53,7 +53,7 @@ final class KeptRunning implements PodCheck {
                 .evidence(isStuck ? "The rest of the pod has been idle for a minute." : "")
                 .suspicion(isStuck ? "What still runs is a sidecar, which never ends by itself." : null)
                 .fix(
-                        "Make a sidecar an init container with restartPolicy: Always. The kubelet then stops it when the work is done.")
+                        "Move the sidecar to initContainers, with restartPolicy: Always. The kubelet then stops it when the work is done.")
                 .build());
     }
 

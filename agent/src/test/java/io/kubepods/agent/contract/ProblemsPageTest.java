@@ -62,7 +62,7 @@ class ProblemsPageTest {
             - for an OOM kill, when the container runs with a higher limit
             - for a crash in a container's first five minutes, when the restarted container is ready and has run twice as long as the crashed one
 
-            Throttling under an earlier CPU limit no longer counts.
+            Only throttling under the current CPU limit counts.
 
             ## Accept a problem
 

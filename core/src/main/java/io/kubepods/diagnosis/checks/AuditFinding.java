@@ -16,9 +16,9 @@ public record AuditFinding(Finding finding) implements Check {
     @Override
     public Kind kind() {
         Words words = words();
-        String when =
-                (words.severity == 0 ? "Only `-o wide` shows this note. " : "") + words.evidence + " " + words.details;
-        return new Kind(finding.label(), Scope.CONTAINER, when.strip(), words.fix).with(Trait.OF_STYLE);
+        String when = (words.evidence + " " + words.details).strip()
+                + (words.severity == 0 ? " Only `-o wide` shows this note." : "");
+        return new Kind(finding.label(), Scope.CONTAINER, when, words.fix).with(Trait.OF_STYLE);
     }
 
     @Override
