@@ -108,7 +108,7 @@ final class ContainerFamilies {
                         "kubepods_container_cpu_contention_ratio",
                         container -> Math.rint(1_000 * container.contention()) / 1_000)
                 .help(
-                        "Share of the last minute in which the container waited for CPUs that others used, 0 to 1 (cpu.pressure). Throttling and waits for the container's own threads do not count. No series if the container was idle or heavily throttled.");
+                        "Share of the last minute in which the container waited for CPUs that others used, 0 to 1 (cpu.pressure). Throttling and waits for the container's own threads do not count. No series if the container was idle, or if the agent cannot separate this wait from throttling.");
         all.add(
                         "kubepods_container_cpu_contention_delay_seconds",
                         container ->

@@ -60,7 +60,7 @@ class ProblemsPageTest {
             - an hour later, if the container runs again
             - when its Job has succeeded. The agent cannot see retries on other nodes, so it exports a Job's error for only ten minutes
             - for an OOM kill, when the container runs with a higher limit
-            - for a crash in a container's first five minutes, when the restarted container is ready and has run twice as long as the crashed one
+            - for a crash in a container's first five minutes, when the restarted container is ready and has run twice as long as the crashed one. It must also have run for one to ten minutes, depending on the number of restarts
 
             Only throttling under the current CPU limit counts.
 
@@ -75,8 +75,9 @@ class ProblemsPageTest {
             ```
 
             The name of an alert, such as `KubepodsThrottledTooLong` or `ThrottledTooLong`, accepts all problems that can open it. So does the value of its label `alert`, such as `oom`.
+            If that value is also a problem's id, the agent reads it as the id.
             `throttled` also accepts `throttled_in_bursts` and `pod_throttled`. Other problems stay: if accepted OOM kills lead to
-            CrashLoopBackOff, the pod still gets `not_running`. An accepted problem does not alert, but the counters and the agent's log still have it.
+            CrashLoopBackOff, the pod still gets `not_running`. An accepted problem does not alert. Accepted terminations are still counted and logged.
             """;
 
     @Test

@@ -17,7 +17,7 @@ public record AuditFinding(Finding finding) implements Check {
     public Kind kind() {
         Words words = words();
         String when = (words.evidence + " " + words.details).strip()
-                + (words.severity == 0 ? " Only `-o wide` shows this note." : "");
+                + (words.severity == 0 ? " `explain` prints this note only with `-o wide`." : "");
         return new Kind(finding.label(), Scope.CONTAINER, when, words.fix).with(Trait.OF_STYLE);
     }
 

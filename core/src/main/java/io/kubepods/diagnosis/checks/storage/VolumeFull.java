@@ -35,7 +35,7 @@ public final class VolumeFull implements Check {
         return new Kind(
                         "volume_full",
                         Scope.POD,
-                        "A PersistentVolumeClaim, or a memory volume with a `sizeLimit`, has used 95 % of its space or inodes, or is steadily filling and will soon be full. Writes to a full volume fail. This check needs `--kubelet.stats`. Without that flag, the agent estimates the use if a pod has exactly one memory volume.",
+                        "A PersistentVolumeClaim, or a memory volume with a `sizeLimit`, has used 95 % of its space or inodes, or is steadily filling and will soon be full. Writes to a full volume fail. This check needs `--kubelet.stats`. Without that flag, the agent can only suspect that a memory volume is full, and only if the pod has exactly one.",
                         "Delete files, or enlarge the claim or the `sizeLimit`.")
                 .with(Trait.MAY_BE_UNPROVEN)
                 .alerts(Trigger.afterMinutes(Alert.PROBLEM, 4));
