@@ -48,7 +48,7 @@ final class TerminationAlert implements AlertMachine {
     /** The labels from when the alert last opened. */
     private @Nullable AlertLabels labels;
 
-    /** The newest termination, if it may open the alert now. */
+    /** The termination that gives the alert its labels, if it may open now. */
     private Harm.@Nullable Ended candidate;
 
     TerminationAlert(AlertKey key) {
@@ -124,7 +124,7 @@ final class TerminationAlert implements AlertMachine {
             age(isOngoing, now);
         }
         if (state == State.PENDING && !harms.isEmpty()) {
-            propose(harms.get(harms.size() - 1), isOngoing, now);
+            propose(harms, isOngoing, now);
         }
     }
 
@@ -161,10 +161,18 @@ final class TerminationAlert implements AlertMachine {
     }
 
     /** Lets a single termination open its alert, whatever has happened since. A loop can open one only while it goes on. */
-    private void propose(Harm.Ended newest, boolean isOngoing, Instant now) {
+    private void propose(List<Harm.Ended> harms, boolean isOngoing, Instant now) {
+        Harm.Ended newest = harms.get(harms.size() - 1);
         Trigger trigger = newest.trigger();
         boolean goesOn = isOngoing && closesAt.isAfter(now) && newest.severity() >= trigger.leastSeverity();
-        candidate = trigger.terminations() == 1 || goesOn ? newest : null;
+        candidate = trigger.terminations() == 1 || goesOn ? named(newest, harms) : null;
+    }
+
+    /** While the API server is down, a restarted container has no name. An earlier kill at the same limit may have one. */
+    private static Harm.Ended named(Harm.Ended newest, List<Harm.Ended> harms) {
+        return harms.stream()
+                .filter(each -> newest.labels().isNamedBy(each.labels()))
+                .reduce(newest, (earlier, later) -> later);
     }
 
     /** Returns true if this scrape is the first to see a termination. */

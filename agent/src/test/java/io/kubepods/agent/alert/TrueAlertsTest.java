@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.TestContainer;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.diagnosis.Problem;
@@ -185,6 +186,30 @@ class TrueAlertsTest extends AlertScenario {
 
         assertAlerts("oom api-0 main 256Mi 512Mi", "oom_loop api-0 main 256Mi 512Mi", "pod_down web-0 main");
         assertEquals(30, node.spans().get(1).lastValue());
+    }
+
+    /** Only the API server has the name of a restarted container. Without the name, a user could set the value on the larger container. */
+    @Test
+    void aLoopDuringAnOutageKeepsTheNameFromItsFirstKill() throws IOException {
+        TestContainer proxy =
+                calm(node.runWithSidecar("shop", "api-0")).containers.get(1);
+        node.setApiUp(false);
+        node.repeat(5, 2 * MINUTE, proxy::oomKill);
+
+        assertAlerts("oom api-0 proxy 60Mi 160Mi", "oom_loop api-0 proxy 60Mi 160Mi");
+    }
+
+    @Test
+    void aValueThatComesAfterAnOutageNamesItsContainer() throws IOException {
+        TestContainer proxy =
+                calm(node.runWithSidecar("shop", "api-0")).containers.get(1);
+        node.setApiUp(false);
+        node.repeat(1, 2 * MINUTE, () -> proxy.restart(0, "Completed"));
+        node.repeat(1, 2 * MINUTE, proxy::oomKill);
+        node.setApiUp(true);
+        node.pass(2 * MINUTE);
+
+        assertAlerts("oom api-0 60Mi", "oom api-0 proxy 60Mi 160Mi");
     }
 
     @Test
