@@ -77,37 +77,40 @@ public record AlertLabels(
 
     /** Returns these labels with a reason to mute the alert. An earlier reason is kept. */
     AlertLabels mutedBy(String reason) {
-        return with(container, recommended, requireNonNullElse(mutedBy, reason), fix());
+        return with(recommended, requireNonNullElse(mutedBy, reason), fix());
     }
 
     /**
      * Takes the rest of the fix from newer labels, if the alert has opened without a value or under an older agent. Otherwise a message would raise
-     * only the limit of a Guaranteed pod, or would not say which container the value is for.
+     * only the limit of a Guaranteed pod.
      */
     AlertLabels completedBy(AlertLabels newer) {
-        boolean lacksFix = (recommended.isEmpty() || fix().equals(FixLabels.NONE))
-                && !newer.fix().equals(fix);
-        return isNamedBy(newer) || (lacksFix && hasValueIn(newer))
-                ? with(isNamedBy(newer) ? newer.container : container, newer.recommended, mutedBy, newer.fix())
+        boolean isIncomplete = recommended.isEmpty() || fix().equals(FixLabels.NONE);
+        boolean isSameFix = newer.setting.equals(setting) && newer.limit.equals(limit);
+        return isIncomplete
+                        && isSameFix
+                        && !newer.recommended.isEmpty()
+                        && !newer.fix().equals(fix)
+                ? with(newer.recommended, mutedBy, newer.fix())
                 : this;
     }
 
-    /** True if these labels have neither a container nor a value, and the other ones have both. */
+    /** True if these labels have neither a container nor a value, and the other ones have both for the same limit. */
     boolean isNamedBy(AlertLabels other) {
-        return container.isEmpty() && recommended.isEmpty() && !other.container.isEmpty() && hasValueIn(other);
+        return container.isEmpty()
+                && recommended.isEmpty()
+                && !other.container.isEmpty()
+                && !other.recommended.isEmpty()
+                && other.setting.equals(setting)
+                && other.limit.equals(limit);
     }
 
-    private boolean hasValueIn(AlertLabels other) {
-        return other.setting.equals(setting) && other.limit.equals(limit) && !other.recommended.isEmpty();
-    }
-
-    private AlertLabels with(
-            String newContainer, String newRecommended, @Nullable String newMutedBy, FixLabels newFix) {
+    private AlertLabels with(String newRecommended, @Nullable String newMutedBy, FixLabels newFix) {
         return new AlertLabels(
                 alert,
                 namespace,
                 pod,
-                newContainer,
+                container,
                 problem,
                 cause,
                 limit,

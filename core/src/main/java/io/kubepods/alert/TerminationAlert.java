@@ -114,8 +114,11 @@ final class TerminationAlert implements AlertMachine {
                 count(harm);
                 hasNews |= !harm.time().isBefore(since);
             }
-            labels = labels == null ? null : labels.completedBy(harm.labels());
-            toSet = toSet.update(harm.valueToSet());
+            // An alert without a container's name takes no value, because a user could set it on another container.
+            if (labels == null || !labels.isNamedBy(harm.labels())) {
+                labels = labels == null ? null : labels.completedBy(harm.labels());
+                toSet = toSet.update(harm.valueToSet());
+            }
         }
         if (hasNews) {
             state = isOpen() ? State.UNSCRAPED : State.PENDING;

@@ -200,7 +200,7 @@ class TrueAlertsTest extends AlertScenario {
     }
 
     @Test
-    void aValueThatComesAfterAnOutageNamesItsContainer() throws IOException {
+    void anAlertWithoutAContainerGetsNoValueAfterAnOutage() throws IOException {
         TestContainer proxy =
                 calm(node.runWithSidecar("shop", "api-0")).containers.get(1);
         node.setApiUp(false);
@@ -209,7 +209,9 @@ class TrueAlertsTest extends AlertScenario {
         node.setApiUp(true);
         node.pass(2 * MINUTE);
 
-        assertAlerts("oom api-0 60Mi", "oom api-0 proxy 60Mi 160Mi");
+        assertAlerts("oom api-0 60Mi");
+        List<Exposition.Sample> scrape = node.scrapes.get(node.scrapes.size() - 1);
+        assertEquals(List.of(), Exposition.of(scrape, "kubepods_alert_recommended_bytes"));
     }
 
     @Test
