@@ -21,6 +21,16 @@ inhibit_rules:
 - source_matchers: [alertname = KubepodsOomLoop]
   target_matchers: [alertname = KubepodsOom]
   equal: [cluster, namespace, workload_kind, workload, pod, container]
+# The plain alert is not sent if another alert already reports its kill.
+- source_matchers: [alertname =~ KubepodsOom|KubepodsOomLoop]
+  target_matchers: [alertname = KubepodsOomKill]
+  equal: [cluster, namespace, workload_kind, workload]
+- source_matchers: [alertname = KubepodsNodeOom]
+  target_matchers: [alertname = KubepodsOomKill, cause =~ node|node_allocatable|qos_limit]
+  equal: [cluster, instance]
+- source_matchers: [alertname = KubepodsOomInUnknownPod]
+  target_matchers: [alertname = KubepodsOomKill, 'workload = ""']
+  equal: [cluster, instance]
 # The rest is for the classic alerts, which have no label alert. The agent does this itself for the other ones.
 - source_matchers: [alertname = KubepodsProblem, 'problem =~ ".*_failed|.*killed|error|exited|not_running"']
   target_matchers: ['alertname =~ "KubepodsOom|KubepodsNodeOomVictim|KubepodsRestartsWhileThrottled"']

@@ -1,5 +1,5 @@
 # Values for the chart kube-prometheus-stack. They send all alerts to Slack, and the critical ones also to PagerDuty. Enter your webhook and your routing key.
-# Helm replaces lists. If you already have routes, put only the four for Kubepods alerts before your own, and copy the receivers and the first inhibition.
+# Helm replaces lists. If you already have routes, put only the four for Kubepods alerts before your own, and copy the receivers and the inhibitions of Kubepods alerts.
 alertmanager:
   config:
     route:
@@ -19,6 +19,16 @@ alertmanager:
     - source_matchers: [alertname = KubepodsOomLoop]
       target_matchers: [alertname = KubepodsOom]
       equal: [cluster, namespace, workload_kind, workload, pod, container]
+    # The plain alert is not sent if another alert already reports its kill.
+    - source_matchers: [alertname =~ KubepodsOom|KubepodsOomLoop]
+      target_matchers: [alertname = KubepodsOomKill]
+      equal: [cluster, namespace, workload_kind, workload]
+    - source_matchers: [alertname = KubepodsNodeOom]
+      target_matchers: [alertname = KubepodsOomKill, cause =~ node|node_allocatable|qos_limit]
+      equal: [cluster, instance]
+    - source_matchers: [alertname = KubepodsOomInUnknownPod]
+      target_matchers: [alertname = KubepodsOomKill, 'workload = ""']
+      equal: [cluster, instance]
     # The stack's own.
     - {source_matchers: [severity = critical], target_matchers: [severity =~ warning|info], equal: [namespace, alertname]}
     - {source_matchers: [severity = warning], target_matchers: [severity = info], equal: [namespace, alertname]}

@@ -35,12 +35,13 @@ scrape_config() {
 write_rules() { selected prometheusrules | jq '.groups |= map(select(.name | contains("workloads")) | del(.rules[].for))' >/run/workloads.rules.yaml; }
 
 # It finds the agent as it would from a pod.
-start_prometheus() {
+# shellcheck disable=SC2120 # the argument is optional
+start_prometheus() { # [ANOTHER_SCRAPE_JOB]
   local account=/var/run/secrets/kubernetes.io/serviceaccount
   mkdir -p $account
   cp /etc/kubernetes/pki/ca.crt $account/
   token lab prometheus >$account/token
-  configure "scrape_configs: [$(scrape_config | jq -c .)]"
+  configure "scrape_configs: [$(scrape_config | jq -c .), ${1-}]"
   KUBERNETES_SERVICE_HOST=10.96.0.1 KUBERNETES_SERVICE_PORT=443 \
     prometheus --config.file=/run/prometheus.yaml --storage.tsdb.path=/run/prometheus >"$out/prometheus.log" 2>&1 &
 }

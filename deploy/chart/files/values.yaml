@@ -240,6 +240,14 @@ prometheusRule:
   # classic    older rules, which compute the alerts from the metrics
   # Recommended: workloads.
   # alerts: classic
+  # Two more alerts, which fire for each container. deploy/rules/plain.rules.yaml has their rules.
+  plain:
+    # KubepodsOomKill fires for each OOM kill.
+    oomKill: false
+    # KubepodsThrottleRatioHigh fires if the throttle ratio stays above the threshold for 15 minutes.
+    throttleRatio: false
+    # From 0 to below 1.
+    throttleRatioThreshold: 0.25
   # Default: the agent's namespace.
   namespace: ""
   # Labels that your Prometheus selects. kube-prometheus-stack needs {release: NAME}, with the name of its release. additionalLabels means the same.

@@ -31,14 +31,39 @@
 {{- $_ := set (last .) "expr" $expr }}
 {{- end }}
 
+{{- /* The matchers for namespaces and excludedNamespaces, each after a comma. Takes prometheusRule. */}}
+{{- define "kubepods-exporter.namespaceMatchers" }}
+{{- range $operator, $names := dict "=~" .namespaces "!~" .excludedNamespaces }}
+{{- with join "|" $names | replace "*" ".*" }}{{ printf ", namespace%s%q" $operator . }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{- /* Applies the values to an alert of plain.rules.yaml. People copy that file, so it has no marks. Takes a list: the root, and the alert. */}}
+{{- define "kubepods-exporter.fillPlainAlert" }}
+{{- $settings := (first .).Values.prometheusRule }}
+{{- $rule := last . }}
+{{- $expr := replace "> 0.25" (print "> " $settings.plain.throttleRatioThreshold) $rule.expr }}
+{{- with include "kubepods-exporter.namespaceMatchers" $settings | trimPrefix ", " }}
+{{- $expr = replace "[" (printf "{%s}[" .) $expr }}
+{{- end }}
+{{- with include "kubepods-exporter.podLabelNames" (first .) }}
+{{- /* The last alternative keeps the alert of a pod whose labels are not known. */}}
+{{- $pod := "(cluster, instance, namespace, pod)" }}
+{{- $known := list "last_over_time(kubepods_pod_labels[15m])" "last_over_time(kubepods_pod_terminated_info[15m])" (printf "group by %s (%s)" $pod $expr) }}
+{{- $expr = printf "(%s)\n* on %s group_left (%s) topk by %s (1,\n%s)" $expr $pod . $pod (join (printf "\nor on %s " $pod) $known) }}
+{{- end }}
+{{- $_ := set $rule "expr" $expr }}
+{{- with $settings.grafanaUrl }}
+{{- $path := "/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}" }}
+{{- $_ := set $rule.annotations "dashboard_url" (print (trimSuffix "/" .) $path) }}
+{{- end }}
+{{- end }}
+
 {{- /* Fills the marks in an alert by workload or by pod. ChartMark.java lists them. Takes a list: the root, and the alert. */}}
 {{- define "kubepods-exporter.fillMarks" }}
 {{- $settings := (first .).Values.prometheusRule }}
 {{- $rule := last . }}
-{{- $namespaces := "" }}
-{{- range $operator, $names := dict "=~" $settings.namespaces "!~" $settings.excludedNamespaces }}
-{{- with join "|" $names | replace "*" ".*" }}{{ $namespaces = printf "%s, namespace%s%q" $namespaces $operator . }}{{ end }}
-{{- end }}
+{{- $namespaces := include "kubepods-exporter.namespaceMatchers" $settings }}
 {{- $nodeLabels := "" }}
 {{- range $settings.nodeLabels }}{{ $nodeLabels = print $nodeLabels ", " . }}{{ end }}
 {{- $name := include "kubepods-exporter.name" (first .) }}

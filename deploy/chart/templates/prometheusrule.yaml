@@ -24,10 +24,18 @@
 {{- if regexMatch "[.](recommendations|hours|overview|usage)$" .name }}{{ $ofDashboards = append $ofDashboards . }}{{ end }}
 {{- end }}
 {{- $all = concat (printf "files/rules/%s.rules.yaml" $settings.alerts | .Files.Get | fromYaml).groups (eq .Values.metrics.profile "verdicts" | ternary list $ofDashboards) }}
-{{- else if $settings.grafanaUrl }}
+{{- else if and $settings.grafanaUrl (not $settings.plain.throttleRatio) (not $settings.plain.oomKill) }}
 {{- fail "prometheusRule.grafanaUrl is not for the classic alerts. Set prometheusRule.alerts=workloads." }}
 {{- else if eq .Values.metrics.profile "verdicts" }}
 {{- fail "metrics.profile=verdicts has no series for the classic alerts. Set prometheusRule.alerts=workloads." }}
+{{- end }}
+{{- if and $settings.plain.throttleRatio (has .Values.metrics.profile (list "alerts" "verdicts")) (not .Values.metrics.include) }}
+{{- fail (printf "metrics.profile=%s has no throttle ratio for prometheusRule.plain.throttleRatio. Choose essential or lean." .Values.metrics.profile) }}
+{{- end }}
+{{- $all = concat $all (.Files.Get "files/rules/plain.rules.yaml" | fromYaml).groups }}
+{{- $plain := dict "KubepodsThrottleRatioHigh" $settings.plain.throttleRatio "KubepodsOomKill" $settings.plain.oomKill }}
+{{- range $alert, $isOn := $plain }}
+{{- if not $isOn }}{{ $disabled = append $disabled $alert }}{{ end }}
 {{- end }}
 {{- $owned := "namespace_pod:kubepods_alert:owned" }}
 {{- $groups := list }}
@@ -39,7 +47,9 @@
 {{- $alert := $rule.alert | default (dig "labels" "alertname" "" $rule) }}
 {{- $names = append $names $rule.alert }}
 {{- if $rule.alert }}
-{{- if $isPortable }}
+{{- if hasKey $plain $rule.alert }}
+{{- include "kubepods-exporter.fillPlainAlert" (list $ $rule) }}
+{{- else if $isPortable }}
 {{- include "kubepods-exporter.fillMarks" (list $ $rule) }}
 {{- end }}
 {{- include "kubepods-exporter.labelAlert" (list $settings $rule) }}

@@ -12,12 +12,17 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts and ends the process. */
 public final class Main implements Launcher {
     private static final Logger log = LoggerFactory.getLogger(Agent.class);
+
+    /** Below the chart's grace period of 15 s. */
+    private static final long STOP_SECONDS = 12;
 
     public static void main(String[] arguments) {
         // Without a locale, as in most containers, Java would print ? for all that is not ASCII.
@@ -54,9 +59,19 @@ public final class Main implements Launcher {
 
     /** Exits with 0 after SIGTERM. The JVM's 143 would be a failure for systemd. */
     private static void stop(Agent agent) {
+        CompletableFuture.delayedExecutor(STOP_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                .execute(Main::giveUp);
         agent.close();
         Logging.flush();
         Runtime.getRuntime().halt(0);
+    }
+
+    private static void giveUp() {
+        log.error(
+                "The agent has not stopped within {} s, probably because a read hangs in the kernel. The next agent continues from the last saved state.",
+                STOP_SECONDS);
+        Logging.flush();
+        Runtime.getRuntime().halt(1);
     }
 
     private static String text(InetSocketAddress address) {

@@ -2,6 +2,7 @@ package io.kubepods.agent;
 
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
+import io.kubepods.ends.oom.ScrapedOoms;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.wiring.Diagnostics;
@@ -53,6 +54,7 @@ final class Simulation {
             long second = Duration.ofNanos(simulatedNanos.get()).toSecondsPart();
             if (second == 0) {
                 var unused = diagnostics.reports().node(); // like a scrape, it finds processes and updates the alerts
+                var unusedOoms = sampler.scrapedOoms(ScrapedOoms::scrape);
             }
             step(sampler, Duration.ofSeconds(stepSeconds(second)));
             pods.refresh();

@@ -10,6 +10,7 @@ import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.MetricGroup;
 import io.kubepods.agent.server.access.WebSecurity;
 import io.kubepods.agent.state.StateFile;
+import io.kubepods.ends.oom.ScrapedOoms;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.Status;
@@ -97,6 +98,7 @@ final class StatusFamilies {
         all.with(
                 "ooms",
                 status -> sampler.terminations(ends -> ends.log().gapsOfKills().dropped()));
+        all.with("oom_series", status -> sampler.scrapedOoms(ScrapedOoms::dropped));
         all.with(
                 "terminations",
                 status -> sampler.terminations(ends -> ends.log().gaps().dropped()));

@@ -105,7 +105,7 @@ class EndToEndTest {
     void countsDropsFromZero() throws Exception {
         try (Agent agent = Agent.start(config(Fixtures.node("kubeadm")))) {
             assertEquals(
-                    7,
+                    8,
                     get(agent, "/metrics")
                             .lines()
                             .filter(line -> line.matches("kubepods_agent_dropped_total\\{list=.*} 0\\.0"))

@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Writes the sentences of a fix. */
 public final class FixWords {
+    public static final String CHEAPER_PROBE =
+            "Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.";
+
     public static final String ADD_REPLICAS =
             "The node cannot spare more CPU, so add replicas instead of raising the limit.";
 

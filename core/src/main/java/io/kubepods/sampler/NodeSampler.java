@@ -3,6 +3,7 @@ package io.kubepods.sampler;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomLedger;
 import io.kubepods.ends.oom.OomTotals;
+import io.kubepods.ends.oom.ScrapedOoms;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.linux.cgroup.HeapCapacity;
@@ -152,6 +153,11 @@ public final class NodeSampler implements AutoCloseable {
     /** Returns the OOM counts to export. Call within {@link #sample}. */
     public synchronized OomTotals oomTotals() {
         return parts.oomLedger.totals(parts.model.shownSlices());
+    }
+
+    /** Runs {@code use} under the lock. */
+    public synchronized <R> R scrapedOoms(Function<ScrapedOoms, R> use) {
+        return use.apply(parts.oomLedger.scraped());
     }
 
     /** Call after the last tick. Returns the terminations that still wait for more facts. */

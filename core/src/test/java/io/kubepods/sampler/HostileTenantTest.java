@@ -77,7 +77,7 @@ class HostileTenantTest extends NodeScenario {
         int before = reads(node::shown);
         assertEquals(0, node.sampler.status().cappedContainers());
         for (int i = 0; i < 1_000; i++) {
-            node.process(containerPath(1, 1), 1_000 + i, new ProcessFiles("x", 7, (1_000 + i) + "\t2", 9));
+            node.process(containerPath(1, 1), 1_000 + i, new ProcessFiles("x", 7, (1_000 + i) + "\t2"));
         }
         int scrape = reads(node::shown);
         assertTrue(

@@ -146,7 +146,7 @@ class LimitsTest extends NodeScenario {
     }
 
     private void child(int pid, int count, int limit) throws IOException {
-        node.process(APP, pid, new PlainNode.ProcessFiles("worker", 100, pid + "\t7", pid));
+        node.process(APP, pid, new PlainNode.ProcessFiles("worker", 100, pid + "\t7"));
         openFiles(pid, count, limit);
     }
 

@@ -37,7 +37,7 @@ class OomOrderTest extends NodeScenario {
         node.process(
                 containerPath(container, container),
                 pid,
-                new io.kubepods.PlainNode.ProcessFiles("app", parent, pid + inContainer, 100 + pid));
+                new io.kubepods.PlainNode.ProcessFiles("app", parent, pid + inContainer));
         rewrite(pid, kilobytes, adjustment);
     }
 

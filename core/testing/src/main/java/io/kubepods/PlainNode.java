@@ -248,7 +248,7 @@ public class PlainNode {
 
     /** Adds the first process of a container, with its files in /proc. */
     public void init(String cgroup, int pid, String command) {
-        process(cgroup, pid, new ProcessFiles(command, 1, pid + "\t1", 100 + pid));
+        process(cgroup, pid, new ProcessFiles(command, 1, pid + "\t1"));
     }
 
     /** Writes a file of a process's network. */
@@ -268,17 +268,14 @@ public class PlainNode {
     }
 
     /** Writes the files of a process. */
-    public record ProcessFiles(String command, int parent, String nsPids, long startTime) {
+    public record ProcessFiles(String command, int parent, String nsPids) {
         void write(Path directory, int pid) {
             make(directory);
             PlainNode.write(
                     directory.resolve("status"),
                     "Name:\t" + command + "\nUmask:\t0022\nPid:\t" + pid + "\nPPid:\t" + parent + "\nNSpid:\t" + nsPids
                             + "\nThreads:\t1\n");
-            PlainNode.write(
-                    directory.resolve("stat"),
-                    pid + " (" + command + ") S " + parent + " 1 1 0 -1 4194560 1 0 0 0 0 0 0 0 20 0 1 0 " + startTime
-                            + " 0 0 18446744073709551615\n");
+
             PlainNode.write(directory.resolve("oom_score_adj"), "-997\n");
             PlainNode.write(directory.resolve("oom_score"), "3\n");
         }

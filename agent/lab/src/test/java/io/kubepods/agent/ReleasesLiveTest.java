@@ -2,6 +2,7 @@ package io.kubepods.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -48,7 +49,7 @@ class ReleasesLiveTest {
 
     /** These agents say what they can do, and their plugins have today's package. */
     private static final Set<String> SINCE_ABILITIES =
-            Set.of("1ed7e784", "40012ceb", "6b058f06", "cd7c01b8", "4c4a60a2");
+            Set.of("1ed7e784", "40012ceb", "6b058f06", "cd7c01b8", "4c4a60a2", "f0eb8269");
 
     @TempDir
     private Path directory;
@@ -92,7 +93,8 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06", "cd7c01b8", "4c4a60a2"})
+    @ValueSource(
+            strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06", "cd7c01b8", "4c4a60a2", "f0eb8269"})
     void aReleasedPluginReadsThisAgent(String commit) throws Exception {
 
         try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
@@ -203,7 +205,8 @@ class ReleasesLiveTest {
                 "40012ceb",
                 "6b058f06",
                 "cd7c01b8",
-                "4c4a60a2"
+                "4c4a60a2",
+                "f0eb8269"
             })
     void thisPluginReadsAReleasedAgent(String commit) throws Exception {
         try (RunningJar agent = RunningJar.of(command(commit, "--demo"));
@@ -307,6 +310,8 @@ class ReleasesLiveTest {
         assertTrue(ooms.size() > 1 && ends.size() > 5 && oomCounts.size() > 1 && endCounts.size() > 5);
 
         byte[] written = Files.readAllBytes(state);
+        assertFalse(
+                JsonMapper.shared().readTree(written).at("/ooms/scraped/series").isEmpty());
         assertTrue(new String(written, UTF_8).contains("\"alert\":\"oom\""));
         for (String commit : List.of(
                 "7c3463d",
@@ -317,12 +322,21 @@ class ReleasesLiveTest {
                 "40012ceb",
                 "6b058f06",
                 "cd7c01b8",
-                "4c4a60a2")) {
+                "4c4a60a2",
+                "f0eb8269")) {
             Files.write(state, written);
             try (RunningJar agent = RunningJar.of(command(commit, flags))) {
                 assertEquals(oomCounts, counts(agent, "container_oom_kills"), commit);
                 assertEquals(ooms, records(get(agent, "oom").path("incidents")), commit);
-                if (Set.of("493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06", "cd7c01b8", "4c4a60a2")
+                if (Set.of(
+                                "493012cb",
+                                "91f658b8",
+                                "1ed7e784",
+                                "40012ceb",
+                                "6b058f06",
+                                "cd7c01b8",
+                                "4c4a60a2",
+                                "f0eb8269")
                         .contains(commit)) {
                     assertEquals(ends, records(get(agent, "terminations").path("terminations")));
                     assertEquals(endCounts, counts(agent, "(container_terminations|pod_evictions)"));
@@ -333,7 +347,7 @@ class ReleasesLiveTest {
 
     /** Each agent adds a kill to the same alert. There are more kills than a container keeps timelines. */
     @ParameterizedTest
-    @ValueSource(strings = {"6b058f06", "cd7c01b8", "4c4a60a2"})
+    @ValueSource(strings = {"6b058f06", "cd7c01b8", "4c4a60a2", "f0eb8269"})
     void anAlertSurvivesARollbackAndTheNextUpgrade(String commit) throws Exception {
         PlainNode node = nodeWithOnePod();
         String[] flags = Stream.concat(

@@ -82,11 +82,9 @@ final class DemoContainer {
             created.set("pids.max", 256);
         }
         int first = host.nextPid();
-        created.processes.add(
-                new DemoProcess(spec.command(), first, 1, shimPid, spec.threads(), oomScoreAdj, host.uptimeUsec));
+        created.processes.add(new DemoProcess(spec.command(), first, 1, shimPid, spec.threads(), oomScoreAdj));
         for (int i = 1; i < spec.processes(); i++) {
-            created.processes.add(
-                    new DemoProcess(spec.command(), host.nextPid(), 6 + i, first, 1, oomScoreAdj, host.uptimeUsec));
+            created.processes.add(new DemoProcess(spec.command(), host.nextPid(), 6 + i, first, 1, oomScoreAdj));
         }
         created.start(spec.anonMi() << 20, 4 << 20);
         return created;

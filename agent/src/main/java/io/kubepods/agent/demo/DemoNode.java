@@ -233,7 +233,7 @@ public final class DemoNode implements AutoCloseable {
 
     private void createUnit(DemoCgroup slice, String name, String command, long anonMi) {
         DemoCgroup unit = new DemoCgroup(slice, name);
-        unit.processes.add(new DemoProcess(command, host.nextPid(), 0, 1, 8, -999, 0));
+        unit.processes.add(new DemoProcess(command, host.nextPid(), 0, 1, 8, -999));
         unit.start(anonMi << 20, anonMi << 21);
         units.add(unit);
     }

@@ -6,12 +6,8 @@ import java.util.Map;
  * A process.
  *
  * @param namespacePid its pid inside the container; 0 for a process of the node
- * @param startedUsec time since boot
  */
-record DemoProcess(
-        String name, int pid, int namespacePid, int parentPid, int threads, int oomScoreAdj, long startedUsec) {
-    /** In /proc/PID/stat; USER_HZ is 100. */
-    private static final long USEC_PER_TICK = 10_000;
+record DemoProcess(String name, int pid, int namespacePid, int parentPid, int threads, int oomScoreAdj) {
 
     static final int MAX_OPEN_FILES = 1_024;
 
@@ -26,15 +22,12 @@ record DemoProcess(
                 VmRSS:\t%d kB
                 Threads:\t%d
                 """.formatted(name, parentPid, pid, namespacePid == 0 ? "" : "\t" + namespacePid, rss >> 10, threads);
-        // Only the start time, field 22, is not 0.
-        String stat = pid + " (" + name + ") S" + " 0".repeat(18) + " " + startedUsec / USEC_PER_TICK + " 0\n";
+
         return Map.of(
                 "oom_score",
                 oomScore(rss) + "\n",
                 "oom_score_adj",
                 oomScoreAdj + "\n",
-                "stat",
-                stat,
                 "status",
                 status,
                 "limits",

@@ -18,6 +18,7 @@ public final class AllFamilies {
     public static Stream<Family<?>> ofTheNode() {
         return Stream.of(
                         AlertFamilies.of(Map.of()),
+                        OomFamilies.ALL_OOMS,
                         ProblemFamilies.ALL,
                         ContainerFamilies.all(true),
                         RequestFamilies.ALL,

@@ -206,7 +206,7 @@ final class ContainerFamilies {
         }
         all.add("kubepods_container_memory_page_faults_total", "type")
                 .help("Page faults of the container. Major faults read from disk (memory.stat pgfault, pgmajfault).")
-                .with("minor", container -> minorFaults(container))
+                .with("minor", container -> MetricUnits.of(container.minorFaults()))
                 .with("major", container -> stat(container, MemoryStat.PGMAJFAULT));
         all.add("kubepods_container_memory_refaults_total", "type")
                 .help("Pages of the container that were needed again soon after they had been reclaimed"
@@ -220,10 +220,6 @@ final class ContainerFamilies {
 
     private static double stat(ContainerState container, MemoryStat key) {
         return MetricUnits.of(container.cgroup().sample().memoryStat(key));
-    }
-
-    private static double minorFaults(ContainerState container) {
-        return Math.max(0, stat(container, MemoryStat.PGFAULT) - stat(container, MemoryStat.PGMAJFAULT));
     }
 
     /** Linux 5.8 counts only file pages, under the key without a suffix. */

@@ -3,8 +3,10 @@ package io.kubepods.agent.metrics;
 import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.metrics.exposition.Scrape;
 import io.kubepods.agent.metrics.exposition.Table;
+import io.kubepods.ends.oom.DelayedCount;
 import io.kubepods.ends.oom.OomSeries;
 import io.kubepods.ends.oom.OomTotals;
+import io.kubepods.ends.oom.ScrapedOoms;
 import io.kubepods.ends.termination.TerminationCount;
 import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.measure.node.ContainerState;
@@ -39,6 +41,7 @@ public final class KernelMetrics implements MetricSource {
     private final Table<PodState> pods;
 
     private final Table<SliceState> slices;
+    private final Table<DelayedCount> allOoms;
     private final Table<OomSeries> containerOoms;
     private final Table<OomSeries> podOoms;
     private final Table<OomTotals.Slice> sliceOoms;
@@ -62,6 +65,7 @@ public final class KernelMetrics implements MetricSource {
                 ContainerFamilies::labels,
                 container -> new Revision(container, container.pod().revision()));
         slices = settings.table(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));
+        allOoms = settings.table(OomFamilies.ALL_OOMS, OomFamilies::labels, DelayedCount::key);
         containerOoms = settings.table(
                 OomFamilies.CONTAINERS,
                 ooms -> Labels.of("container", ooms.container(), "namespace", ooms.namespace(), "pod", ooms.pod()),
@@ -98,6 +102,9 @@ public final class KernelMetrics implements MetricSource {
         TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
         containers.collect(model.shownContainers(), scrape);
         requests.collect(model.shownPods(), scrape);
+        if (allOoms.isWanted(scrape)) {
+            allOoms.collect(sampler.scrapedOoms(ScrapedOoms::scrape), scrape);
+        }
         containerOoms.collect(ooms.containers(), exemplars, scrape);
         pods.collect(model.shownPods(), scrape);
         podOoms.collect(ooms.pods(), exemplars, scrape);

@@ -3,24 +3,38 @@ package io.kubepods.agent.metrics;
 import io.kubepods.agent.metrics.exposition.Families;
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.MetricUnits;
+import io.kubepods.ends.oom.DelayedCount;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomSeries;
 import io.kubepods.ends.oom.OomTotals;
+import io.kubepods.ends.oom.ScrapedOoms;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * OOM counts, which continue when a container restarts or a pod is replaced. Every cause starts with a series at 0, so
- * that the first OOM is an increase. An OOM before the first scrape is no increase, so alerts use its time too.
+ * OOM counts, which continue when a container restarts or a pod is replaced. Only kubepods_ooms_total makes sure that
+ * each OOM is an increase. The others rise at once, possibly before their first scrape.
  *
  * <pre>
+ * kubepods_ooms_total{cause="pod_limit",container="api",namespace="shop",pod="order-api-0",workload="order-api",workload_kind="StatefulSet"} 2.0
  * kubepods_container_oom_kills_total{container="api",namespace="shop",pod="order-api-0"} 4.0
  * kubepods_container_oom_incidents_total{cause="pod_limit",container="api",namespace="shop",pod="order-api-0"} 2.0
  * </pre>
  */
 final class OomFamilies {
+    static final List<Family<DelayedCount>> ALL_OOMS = new Families<DelayedCount>()
+            .amount("kubepods_ooms_total", DelayedCount::shown)
+            .help(
+                    "OOMs that killed a process, by the limit that was hit. A series appears with its first OOM and stays at 0 for 70 s,"
+                            + " so that increase() sees every OOM. The container is empty if it is not known.")
+            .text("cause", count -> count.key().cause())
+            .text("workload_kind", count -> count.key().workload().kind())
+            .text("workload", count -> count.key().workload().name())
+            .toList();
+
     static final List<Family<OomSeries>> CONTAINERS = Stream.concat(
                     of(
                             "kubepods_container_oom_kills_total",
@@ -48,6 +62,11 @@ final class OomFamilies {
 
     private OomFamilies() {}
 
+    static Labels labels(DelayedCount count) {
+        ScrapedOoms.Key key = count.key();
+        return Labels.of("container", key.container(), "namespace", key.namespace(), "pod", key.pod());
+    }
+
     /** For alerts. The container may be gone, have another limit by now, or never have been scraped. */
     private static List<Family<OomSeries>> lastLimit() {
         Families<OomSeries> all = new Families<>();
@@ -67,7 +86,7 @@ final class OomFamilies {
                 .help(
                         "The kernel's count of OOM-killed processes "
                                 + where
-                                + " (memory.events oom_kill). One OOM usually adds 2 or more, because the first victim of a group kill counts twice. To count OOMs, use oom_incidents_total.");
+                                + " (memory.events oom_kill). One OOM usually adds 2 or more, because the first victim of a group kill counts twice. To count OOMs, use kubepods_ooms_total.");
         all.add(incidents, "cause")
                 .help("OOM incidents " + where
                         + ", by the limit that was hit. One incident may kill several processes. Incidents before the agent"

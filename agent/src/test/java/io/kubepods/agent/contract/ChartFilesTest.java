@@ -17,6 +17,7 @@ class ChartFilesTest {
     @ParameterizedTest
     @CsvSource({
         "deploy/rules, exporter.rules.yaml, rules",
+        "deploy/rules, plain.rules.yaml, rules",
         "dashboards, .json, dashboards",
         "deploy/chart, values.yaml, ."
     })

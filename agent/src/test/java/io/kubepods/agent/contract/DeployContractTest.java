@@ -91,7 +91,7 @@ class DeployContractTest {
                                 kind -> rules.offer(kind + " " + rule.path(kind).asString()));
             }
         }
-        for (Path file : List.of(RULES, Rules.PORTABLE, Rules.WORKLOADS)) {
+        for (Path file : List.of(RULES, Rules.PORTABLE, Rules.WORKLOADS, Rules.PLAIN)) {
             for (JsonNode rule : Rules.all(file)) {
                 String alert = "alert " + rule.path("alert").asString("") + " of " + file.getFileName();
                 if (rule.has("alert")) {

@@ -48,7 +48,7 @@ class ReadmeTest {
                                 || line.startsWith(
                                         "kubepods_container_cpu_contention_delay_seconds{container=\"frontend\"")
                                 || line.matches(
-                                        "kubepods_container_(memory_working_set_bytes|oom_incidents_total)\\{.*container=\"basket\".*} [1-9].*"))
+                                        "kubepods_(container_memory_working_set_bytes|ooms_total)\\{.*container=\"basket\".*} [1-9].*"))
                 .collect(Collectors.joining("\n"));
         assertEquals(7, lines.lines().count(), lines);
         check(Path.of("../README.md"), "series", "```\n" + lines + "\n```\n");

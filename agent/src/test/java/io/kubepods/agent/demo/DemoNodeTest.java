@@ -117,7 +117,6 @@ class DemoNodeTest {
         String status = Files.readString(process.resolve("status"));
         assertTrue(status.startsWith("Name:\t" + name + "\n"), status);
         assertTrue(status.contains("\nNSpid:\t" + pid + "\t1\n"), status);
-        assertEquals("6000", Files.readString(process.resolve("stat")).split(" ", -1)[21]); // ticks since boot
     }
 
     @Test

@@ -267,7 +267,8 @@ class ProfilesTest {
             Count troubled = count(node, "with OOM kills, reclaim and drift in every pod");
             node.removeMemoryTroubleAndDrift();
             Count usual = count(node, "without them");
-            assertTrue(usual.essential <= 1_500, usual::toString);
+            int killCounters = 2 * 110;
+assertTrue(usual.essential <= 1_500 + killCounters, usual::toString);
             int alerts = 2 * 110; // one container of each pod has an alert, and a value to set
             assertEquals(1, byManual("full") / (usual.full - alerts), 0.05);
             assertEquals(1, byManual("lean") / (usual.lean - alerts), 0.05);
@@ -276,7 +277,7 @@ class ProfilesTest {
             int delays = 110;
             assertTrue(troubled.alerts <= 4_600 + delays + alerts, troubled::toString);
             assertTrue(
-                    usual.lean <= 9_000 + delays + alerts && usual.lean + usual.leanCadvisor < 13_500, usual::toString);
+                    usual.lean <= 9_000 + killCounters + delays + alerts && usual.lean + usual.leanCadvisor < 13_500, usual::toString);
         }
     }
 

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.CapturedLog;
+import io.kubepods.ends.oom.DelayedCount;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.OomState;
+import io.kubepods.ends.oom.ScrapedOoms;
 import io.kubepods.ends.oom.log.OomKill;
 import io.kubepods.ends.oom.log.OomKill.Role;
 import io.kubepods.ends.oom.log.OomKill.Scope;
@@ -16,6 +18,7 @@ import io.kubepods.ends.oom.log.OomMemory;
 import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.Gap;
+import io.kubepods.model.kubelet.Workload;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -41,6 +44,8 @@ import tools.jackson.databind.ObjectMapper;
 /** Checks that a state file is read completely, and that invalid content is never used. */
 @Tag("any-jdk")
 class StateFileTest {
+    private static final ScrapedOoms.Key KEY =
+            new ScrapedOoms.Key("shop", new Workload("StatefulSet", "order-api"), "order-api-0", "api", "pod_limit");
     private static final OomState OOMS = new OomState(
             "6f1c8a52-5d1e-4c55-9d0c-7f9c1d3c2b10",
             4711,
@@ -83,7 +88,10 @@ class StateFileTest {
             List.of(60L),
             List.of(new Gap("ci", null, Instant.parse("2026-03-01T09:00:00Z"))),
             List.of(new OomState.Quiet(71, 60, "uid", "other", "log")),
-            List.of(60L));
+            List.of(60L),
+            new ScrapedOoms.Saved(
+                    List.of(new DelayedCount.Saved(KEY, "uid", 2, 1)),
+                    List.of(new ScrapedOoms.Uncounted(KEY, "uid", "id"))));
 
     private static OomIncident incident(@Nullable OomKill victim) {
         return new OomIncident(

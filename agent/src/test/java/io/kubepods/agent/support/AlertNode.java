@@ -195,6 +195,11 @@ public final class AlertNode implements AutoCloseable {
         node.clock.setTime(node.clock.instant().plus(step));
     }
 
+    /** A scrape by another Prometheus. */
+    public List<Sample> scrapeNow() throws IOException {
+        return ServedCounters.read(metrics, Format.TEXT);
+    }
+
     /** The same metrics in another profile. */
     public List<Sample> scrapeAll() throws IOException {
         return ServedCounters.read(new NodeMetrics(Diagnosed.of(agent.sampler())), Format.TEXT);
@@ -235,7 +240,7 @@ public final class AlertNode implements AutoCloseable {
         if (!isScraped()) {
             failedScrapes.add(scrapes.size());
         }
-        scrapes.add(isScraped() ? ServedCounters.read(metrics, Format.TEXT) : List.of());
+        scrapes.add(isScraped() ? scrapeNow() : List.of());
     }
 
     /** Runs the event at the start of each interval. */

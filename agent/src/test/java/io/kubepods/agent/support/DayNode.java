@@ -120,7 +120,7 @@ public final class DayNode {
         } while (Files.exists(files.procfs.resolve(Integer.toString(lastPid))));
         container.pid = lastPid;
         String command = container.name.isEmpty() ? "pause" : "server";
-        files.process(container.cgroup, lastPid, new PlainNode.ProcessFiles(command, 1, lastPid + "\t1", lastNumber));
+        files.process(container.cgroup, lastPid, new PlainNode.ProcessFiles(command, 1, lastPid + "\t1"));
     }
 
     private void end(Container container) {

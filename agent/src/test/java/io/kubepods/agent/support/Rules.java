@@ -21,7 +21,9 @@ public final class Rules {
 
     public static final Path WORKLOADS = FILE.resolveSibling("workloads.rules.yaml");
 
-    private Rules() {}
+    public static final Path PLAIN = FILE.resolveSibling("plain.rules.yaml");
+
+private Rules() {}
 
     /** The alerts by workload as the chart installs them with {@code prometheusRule.grafanaUrl}. deploy/checks/chart tests the chart's part. */
     public static String withDashboards(String grafanaUrl) throws IOException {

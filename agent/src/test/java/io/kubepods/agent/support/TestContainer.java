@@ -51,6 +51,11 @@ public final class TestContainer {
         setLimits(cpuMillis, mebibytes);
     }
 
+    /** The cgroup of its current instance. */
+    public String path() {
+        return path;
+    }
+
     public int cpuMillis() {
         return cpuMillis;
     }

@@ -223,7 +223,7 @@ class AdviceApiTest extends PodsFileScenario {
     })
     void aHeapBehindAnotherProcessKeepsItsLimit(String file, String name) throws IOException {
         node.init(containerPath(UID, API), 70, "tini");
-        node.process(containerPath(UID, API), 71, new PlainNode.ProcessFiles(name, 70, "71\t2", 500));
+        node.process(containerPath(UID, API), 71, new PlainNode.ProcessFiles(name, 70, "71\t2"));
         node.write(containerPath(UID, API), "cgroup.procs", "70\n");
         node.write(containerPath(UID, API), file, "70\n71\n");
         run(610);

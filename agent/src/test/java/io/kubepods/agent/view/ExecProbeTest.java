@@ -1,6 +1,7 @@
 package io.kubepods.agent.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
@@ -8,7 +9,6 @@ import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -23,19 +23,15 @@ class ExecProbeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            "exec": {"command": ["true"]} | 1 0 0 0    | Use a cheaper probe
-            "exec": {"command": ["true"]} | 20 10 0 0  | Raise limits.cpu
-            "exec": {"command": ["true"]} | 1 0 20 10  | Raise limits.cpu
-            "tcpSocket": {"port": 80}     | 1 0 0 0    | Raise limits.cpu
+            "exec": {"command": ["true"]} | true
+            "tcpSocket": {"port": 80}     | false
             """)
-    void theProbeComesFirstIfTheContainersProcessesHardlyRan(String probe, String ticks, String fix, @TempDir Path root)
-            throws IOException {
+    void theLimitComesFirstAndThenAnExecProbe(String probe, boolean isNamed, @TempDir Path root) throws IOException {
         SimulatedNode node = SimulatedNode.withKubepods(root);
         node.add(PlainNode.uid(1), PlainNode.id(1));
         node.init(SIDECAR, 100, "sleep");
         node.write(SIDECAR, "cpu.max", "1000 100000\n");
-        Files.writeString(
-                node.procfs.resolve("100/stat"), "100 (sleep) S 1 1 1 0 -1 0 1 0 0 0 " + ticks + " 20 0 1 0 200 0 0\n");
+
         node.writePods(Stream.of("""
                 {"metadata": {"namespace": "shop", "name": "web", "uid": "%s"},
                  "spec": {"containers": [{"name": "sidecar", "readinessProbe": {%s}, "resources": {"limits": {"cpu": "10m"}}}]},
@@ -55,9 +51,10 @@ class ExecProbeTest {
             }
             List<String> fixes = Diagnosed.reports(sampler).node().containers().get(0).problems().stream()
                     .filter(each -> each.id().equals("throttled"))
-                    .map(each -> each.fix().substring(0, fix.length()))
+                    .map(each -> each.fix())
                     .toList();
-            assertEquals(List.of(fix), fixes);
+            assertTrue(fixes.get(0).startsWith("Raise limits.cpu"), fixes::toString);
+            assertEquals(isNamed, fixes.get(0).contains("probe may be enough."), fixes::toString);
         }
     }
 }

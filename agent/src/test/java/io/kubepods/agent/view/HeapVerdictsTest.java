@@ -43,7 +43,7 @@ class HeapVerdictsTest extends PodsFileScenario {
 
     private void start(String name, String commandLine) throws IOException {
         pid++;
-        node.process(APP, pid, new PlainNode.ProcessFiles(name, pid - 1, pid + "\t" + (pid - 70), pid));
+        node.process(APP, pid, new PlainNode.ProcessFiles(name, pid - 1, pid + "\t" + (pid - 70)));
         Files.writeString(node.procfs.resolve(pid + "/cmdline"), commandLine.replace(' ', '\0') + "\0");
     }
 

@@ -381,7 +381,10 @@ final class CgroupOomCounters {
 
     private boolean isQuiet() {
         boolean isUpToDate = wasRead || isRemoved || !kills.isKnown;
-        return isUpToDate && !kills.isRising() && !groupKills.isRising();
+        // A pod's saved state has its newest kills, but not their OOM events. Those rise in the first tick after a
+        // restart.
+        boolean isCauseArriving = age == 1 && hasStarted && ooms.isRising();
+        return isUpToDate && !kills.isRising() && !groupKills.isRising() && !isCauseArriving;
     }
 
     /** Returns true if the last OOMs have killed single processes, so that nothing more belongs to them. */

@@ -47,7 +47,7 @@ public record OomIncident(
     }
 
     /** Returns true if {@link #container} is an id, because the API has not named the container. */
-    private boolean hasIdForName() {
+    boolean hasIdForName() {
         return !containerId.isEmpty() && container.equals(CgroupName.shortId(containerId));
     }
 

@@ -51,6 +51,7 @@ public final class OomLedger {
 
     private final OomTotals totals = new OomTotals();
     private final OomChanges changes = new OomChanges();
+    private final ScrapedOoms scraped;
     private final OomNames names;
     private final OomHistory history;
     private final OomAttribution attribution;
@@ -70,6 +71,7 @@ public final class OomLedger {
     public OomLedger(OomHistory history, PodSource source) {
         this.history = history;
         this.source = source;
+        scraped = new ScrapedOoms(source, totals::hasCgroup);
         names = new OomNames(source, changes);
         attribution = new OomAttribution(history, this::addNeverRead);
     }
@@ -81,6 +83,10 @@ public final class OomLedger {
             totals.updateSeries(shownSlices, all);
         }
         return totals;
+    }
+
+    public ScrapedOoms scraped() {
+        return scraped;
     }
 
     /** Call if memory.events of a cgroup has risen, or could not be read. */
@@ -175,6 +181,9 @@ public final class OomLedger {
         saved = state.knowsCgroups() ? new SavedCgroups(state) : null;
         totals.restore(state, nanos);
         history.restore(state, nanos);
+        if (state.scraped() != null) {
+            scraped.restore(state.scraped(), nanos);
+        }
     }
 
     /** Returns the state to save, or null if it has not changed since the last call. */
@@ -206,7 +215,8 @@ public final class OomLedger {
                 idsOf(each -> each.cgroup.hasLeftOutChildren()),
                 history.gaps().all(),
                 quiet,
-                idsOf(CgroupOomCounters::lacksContainers));
+                idsOf(CgroupOomCounters::lacksContainers),
+                scraped.save());
     }
 
     private List<Long> idsOf(Predicate<CgroupOomCounters> which) {
@@ -256,6 +266,7 @@ public final class OomLedger {
         boolean changed = totals.endTick(source, now);
         changes.seriesChanged |= changed || totals.podCount() != pods;
         changes.isUnsaved |= changed;
+        changes.isUnsaved |= scraped.tick(now);
         ticks++;
     }
 
@@ -340,6 +351,7 @@ public final class OomLedger {
             Instant time = report == null && afterRestart && history.downtimeNanos() > LONG_DOWNTIME_NANOS
                     ? null
                     : incident.time();
+            scraped.add(incident, now);
             counts.addIncident(limit, time);
             for (CgroupOomCounters at = container.parent; at != null; at = at.parent) {
                 if (at.pod == null) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param gaps whose incidents were dropped
  * @param quiet the pods and containers whose counters are all zero; null if they are among the accounts
  * @param lackingContainers the ids of pods in which a container of another name may start without a new save
+ * @param scraped the series of kubepods_ooms_total; null if there are none
  */
 public record OomState(
         String bootId,
@@ -34,7 +35,8 @@ public record OomState(
         @Nullable List<Long> partlyRead,
         @Nullable List<Gap> gaps,
         @Nullable List<Quiet> quiet,
-        @Nullable List<Long> lackingContainers) {
+        @Nullable List<Long> lackingContainers,
+        ScrapedOoms.@Nullable Saved scraped) {
     public OomState {
         accounts = List.copyOf(accounts);
         pods = List.copyOf(pods);
@@ -58,7 +60,8 @@ public record OomState(
                 null,
                 gaps,
                 null,
-                null);
+                null,
+                scraped);
     }
 
     boolean knowsCgroups() {

@@ -254,6 +254,11 @@ public final class OomTotals {
         return pod;
     }
 
+    boolean hasCgroup(String podUid) {
+        PodOoms pod = podsByUid.get(podUid);
+        return pod != null && pod.cgroups > 0;
+    }
+
     int podCount() {
         return allPods.size();
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PodOoms {
     /** The API may name a removed container for 60 s. Then its counts go to the pod. */
-    private static final long NAMEABLE_NANOS = 60_000_000_000L;
+    static final long NAMEABLE_NANOS = 60_000_000_000L;
 
     final String uid;
     /** By the container's name. */

@@ -9,7 +9,6 @@ import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.Recheck;
-import io.kubepods.linux.kernel.ValueReader;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -18,10 +17,14 @@ import java.nio.charset.StandardCharsets;
  */
 public final class InitProcess {
     static final KernelFile.Name OOM_SCORE_ADJ = new KernelFile.Name("oom_score_adj");
+    private static final KernelFile.Name ITSELF = new KernelFile.Name(".");
     private static final KernelFile.Name OOM_SCORE = new KernelFile.Name("oom_score");
 
     private final int pid;
-    final long startTime;
+
+    /** The inode of /proc/PID. A later process with the same number gets another one. */
+    private final long inode;
+
     final KernelDirectory directory;
     final KernelFile adjustmentFile;
     final KernelFile scoreFile;
@@ -39,14 +42,14 @@ public final class InitProcess {
 
     long openFilesLimit = Value.ABSENT;
 
-    InitProcess(KernelDirectory directory, int pid, String command, long startTime) {
+    InitProcess(KernelDirectory directory, int pid, String command, long inode) {
         this.pid = pid;
 
         adjustmentCheck = new Recheck(pid);
         limitsCheck = new Recheck(pid);
         search = new Recheck(pid);
         this.command = command;
-        this.startTime = startTime;
+        this.inode = inode;
         this.directory = directory;
         adjustmentFile = new KernelFile(directory, OOM_SCORE_ADJ, KernelFile.Use.RARELY);
         scoreFile = new KernelFile(directory, OOM_SCORE, KernelFile.Use.EVERY_SCRAPE);
@@ -64,7 +67,7 @@ public final class InitProcess {
     }
 
     public boolean isSame(InitProcess other) {
-        return pid == other.pid && startTime == other.startTime;
+        return pid == other.pid && inode == other.inode;
     }
 
     /** Takes the name from the first line of /proc/PID/status. Allocates nothing for an unchanged ASCII name. */
@@ -105,16 +108,15 @@ public final class InitProcess {
 
     /**
      * True if the process has ended, or another one has its number now. An open directory belongs to this process and has no files after
-     * its end, so that there is nothing to check.
+     * its end, so that there is nothing to check. The kernel may also give a closed directory a new inode, which only causes a new search.
      */
-    boolean isReplaced(ValueReader reader, long now) {
-        return !directory.isKept() && startTime != startTime(reader, directory, now);
+    boolean isReplaced(PosixFiles posix) {
+        return !directory.isKept() && (inode < 0 || inode != inode(posix, directory));
     }
 
-    /** Reads when a process started, in clock ticks since boot; {@link Value#ABSENT} if there is no such process. */
-    static long startTime(ValueReader reader, KernelDirectory process, long now) {
-        int length = reader.readText(new KernelFile(process, ProcessStat.FILE, KernelFile.Use.RARELY), 0, now);
-        return ProcessStat.number(reader.text(), length, ProcessStat.START_TIME);
+    /** Returns the negative errno if there is no such process. Its start time would identify it too, but see {@link ExecLock}. */
+    static long inode(PosixFiles posix, KernelDirectory process) {
+        return posix.inode(new KernelFile(process, ITSELF, KernelFile.Use.RARELY));
     }
 
     public void close(PosixFiles files) {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Finds the first process of a container in its cgroup, and reads its files.
  *
  * <p>The first process has number 1 in its pid namespace. If the containers of the pod share a namespace, there is no such process. Then
- * it is the one whose parent is outside the container (the runtime's shim, or conmon); if there are several, the one that started first.
+ * it is the one whose parent is outside the container (the runtime's shim, or conmon); if there are several, the first in cgroup.procs.
+ * The kernel lists processes in the order in which they joined the cgroup (css_set_move_task, Linux 6.12).
  */
 public final class InitProcessReader {
     /** The search for the first process ends after this many processes. In practice it is early in the list. */
@@ -42,12 +43,12 @@ public final class InitProcessReader {
 
     /** The order in which processes are preferred. A container inside the container also has a process number 1, in a deeper namespace. */
     private static final Comparator<Candidate> FIRST = Comparator.comparing((Candidate each) -> !each.status.isInit())
-            .thenComparingInt(each -> each.status.namespaces())
-            .thenComparingLong(each -> each.startTime);
+            .thenComparingInt(each -> each.status.namespaces());
 
-    private record Candidate(int pid, ProcessStatus status, long startTime) {}
+    private record Candidate(int pid, ProcessStatus status) {}
 
     private final long pageSize = PosixFiles.pageSize();
+    private final PosixFiles posix;
     private final ValueReader reader;
     private final KernelDirectories directories;
     private final Path procfs;
@@ -60,7 +61,8 @@ public final class InitProcessReader {
     private int capped;
     private long found = Value.ABSENT;
 
-    public InitProcessReader(ValueReader reader, KernelDirectories directories, Path procfs) {
+    public InitProcessReader(PosixFiles posix, ValueReader reader, KernelDirectories directories, Path procfs) {
+        this.posix = posix;
         this.reader = reader;
         this.directories = directories;
         this.procfs = procfs;
@@ -83,7 +85,7 @@ public final class InitProcessReader {
      */
     public boolean read(InitProcess process, long now) {
         long before = process.score.get();
-        if (process.isReplaced(reader, now) || ValueReader.isGone(reader.read(process.scoreFile, process.score, now))) {
+        if (process.isReplaced(posix) || ValueReader.isGone(reader.read(process.scoreFile, process.score, now))) {
             return false;
         }
         // The kernel may compute the same score for two neighbouring adjustments.
@@ -188,9 +190,8 @@ public final class InitProcessReader {
         readPids(cgroup, now);
         for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {
             KernelDirectory directory = directory(pids.get(i));
-            InitProcess process =
-                    new InitProcess(directory, pids.get(i), "", InitProcess.startTime(reader, directory, now));
-            if (process.startTime != Value.ABSENT && isWanted.test(process)) {
+            InitProcess process = new InitProcess(directory, pids.get(i), "", InitProcess.inode(posix, directory));
+            if (isWanted.test(process)) {
                 return process;
             }
         }
@@ -219,8 +220,8 @@ public final class InitProcessReader {
             KernelDirectory directory = directory(pids.get(i));
             ProcessStatus status = readStatus(directory, now);
             if (status.isComplete() && (status.isInit() || !pids.contains(status.parentPid()))) {
-                Candidate each = new Candidate(pids.get(i), status, InitProcess.startTime(reader, directory, now));
-                if (each.startTime != Value.ABSENT && (best == null || FIRST.compare(each, best) < 0)) {
+                Candidate each = new Candidate(pids.get(i), status);
+                if (best == null || FIRST.compare(each, best) < 0) {
                     best = each;
                 }
             }
@@ -230,7 +231,8 @@ public final class InitProcessReader {
             return null;
         }
         KernelDirectory directory = KernelDirectory.bound(procfs.resolve(Integer.toString(best.pid)));
-        InitProcess first = new InitProcess(directory, best.pid, best.status.name(), best.startTime);
+        InitProcess first =
+                new InitProcess(directory, best.pid, best.status.name(), InitProcess.inode(posix, directory(best.pid)));
         first.search.done(now);
         return first;
     }

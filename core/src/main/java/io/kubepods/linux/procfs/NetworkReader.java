@@ -167,7 +167,7 @@ public final class NetworkReader {
         if (pod.search.isDue(Recheck.FIVE_MINUTES, now)
                 || member == null
                 || pod.foundFor != first
-                || (member != first && member.isReplaced(reader, now))) {
+                || (member != first && member.isReplaced(posix))) {
             boolean isFirst = hasOwnNetwork(first, now) ? isConnected(first, now) : !mayBeOutside;
             member = isFirst ? first : others.get();
             pod.member = member;
@@ -192,7 +192,7 @@ public final class NetworkReader {
 
     /** False if the process has ended or uses the node's network, or if that is unknown. */
     private boolean hasOwnNetwork(InitProcess process, long now) {
-        if (nodesInode < 0 || process.isReplaced(reader, now)) {
+        if (nodesInode < 0 || process.isReplaced(posix)) {
             return false;
         }
         long inode = posix.inode(dev.in(process.directory));

@@ -56,7 +56,7 @@ public final class OpenFilesReader {
         this.posix = posix;
         this.reader = reader;
         this.procfs = procfs;
-        processes = new InitProcessReader(reader, directories, procfs);
+        processes = new InitProcessReader(posix, reader, directories, procfs);
     }
 
     /** @param isThorough false in a tick, which reads few processes and lists no directory */

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Parses the stat file of a process or thread (Documentation/filesystems/proc.rst, table 1-4). The fields are counted from the last closing
- * parenthesis, because the name may contain some.
+ * parenthesis, because the name may contain some. Ask {@link ExecLock} before you read the file.
  *
  * <pre>
  * 4712 (GC Thread#0) S 4690 4711 4711 0 -1 4194368 3021 0 0 0 5210 33 0 0 20 0 25 0 88123 …
@@ -20,11 +20,6 @@ final class ProcessStat {
     static final int USER_TIME = 14;
 
     static final int SYSTEM_TIME = 15;
-
-    /** The system time of the children that it has waited for. Their user time is the field before. */
-    static final int CHILDREN_SYSTEM_TIME = 17;
-
-    static final int START_TIME = 22;
 
     /** USER_HZ, on all architectures that Kubernetes runs on. */
     static final double TICKS_PER_SECOND = 100;

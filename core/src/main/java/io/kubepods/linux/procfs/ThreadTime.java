@@ -9,13 +9,15 @@ import java.nio.file.Path;
 /** The name and CPU time of one thread, from /proc/PID/task/TID/stat. */
 public final class ThreadTime {
     private final KernelFile file;
+    private final ExecLock execLock;
     private String name = "";
     private long ticks = Value.ABSENT;
 
     /** Any thread's id names its process too. */
     public ThreadTime(Path procfs, int id) {
-        file = new KernelFile(
-                new KernelDirectory(procfs.resolve(id + "/task/" + id)), ProcessStat.FILE, KernelFile.Use.RARELY);
+        KernelDirectory directory = new KernelDirectory(procfs.resolve(id + "/task/" + id));
+        file = new KernelFile(directory, ProcessStat.FILE, KernelFile.Use.RARELY);
+        execLock = new ExecLock(directory, id);
     }
 
     /** The name at the first read; "" before. */
@@ -23,8 +25,11 @@ public final class ThreadTime {
         return name;
     }
 
-    /** Returns the CPU seconds since the last read: 0 at the first one, and NaN if the thread has ended. */
+    /** Returns the CPU seconds since the last read: 0 at the first one, and NaN if the thread has ended or starts another program. */
     public double read(ValueReader reader, long now) {
+        if (execLock.mayBeHeld(reader, now)) {
+            return Double.NaN;
+        }
         int length = reader.readText(file, 0, now);
         byte[] text = reader.text();
         long user = ProcessStat.number(text, length, ProcessStat.USER_TIME);

@@ -1,9 +1,11 @@
 package io.kubepods.measure.limits;
 
+import io.kubepods.linux.kernel.Errno;
 import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.ValueReader;
+import io.kubepods.linux.procfs.ExecLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -52,12 +54,14 @@ final class SharedMemoryReader {
         if (podShmem < 0.85 * size) {
             return null;
         }
-        long used = reader.files()
-                .tmpfsUsage(
-                        process.passing("root"),
-                        "dev/shm",
-                        Integer.parseInt(mount.group(1)),
-                        Integer.parseInt(mount.group(2)));
+        long used = new ExecLock(process, pid).mayBeHeld(reader, now)
+                ? -Errno.EAGAIN
+                : reader.files()
+                        .tmpfsUsage(
+                                process.passing("root"),
+                                "dev/shm",
+                                Integer.parseInt(mount.group(1)),
+                                Integer.parseInt(mount.group(2)));
         // The runtimes call their own mount "shm".
         return new SharedMemory(
                 size, used < 0 ? null : used, podShmem, !mount.group(4).equals("shm"));

@@ -5,6 +5,7 @@ import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.ContainerCgroups;
 import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.measure.Known;
@@ -40,6 +41,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     private final ContainerCpu cpu;
     private final QuotaCounters quota = new QuotaCounters();
     private final StalledTime stalled = new StalledTime();
+    private final MinorFaults minorFaults = new MinorFaults();
     private final RuntimeState runtime = new RuntimeState();
     private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
     final SandboxDetector sandbox = new SandboxDetector(this);
@@ -51,7 +53,6 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     private long processCount = Value.ABSENT;
     private long badness = Value.ABSENT;
     private int oomRank;
-    private double shareOfOwnProcesses = Double.NaN;
 
     private Waits waits = new Waits(false, 0);
     private @Nullable MeasuredLimits limits;
@@ -187,7 +188,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
      */
     public long stalledMicros() {
         boolean isCounted = stalled.isReported() || cpuMax().hasQuota() || pod.throttledMicros() != Value.ABSENT;
-        return isCounted && !Double.isNaN(effectiveCpuLimit()) ? stalled.micros() : Value.ABSENT;
+        return isCounted && !Double.isNaN(effectiveCpuLimit()) ? stalled.exportedMicros() : Value.ABSENT;
     }
 
     /** Compares its cgroup files (both levels) and its first process with the spec. */
@@ -246,13 +247,9 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return above != null && !Double.isNaN(above.leastCpuLimit());
     }
 
-    /** The share of its CPU time that its present processes and their children have used; NaN unless an exec probe may have used the rest. */
-    public double shareOfOwnProcesses() {
-        return shareOfOwnProcesses;
-    }
-
-    public void setShareOfOwnProcesses(double share) {
-        shareOfOwnProcesses = share;
+    public long minorFaults() {
+        return minorFaults.update(
+                cgroup.sample().memoryStat(MemoryStat.PGFAULT), cgroup.sample().memoryStat(MemoryStat.PGMAJFAULT));
     }
 
     public Waits waits() {

@@ -46,7 +46,7 @@ public record Measurements(
      * @param contention the share of the time in which it waited for CPUs that others used
      * @param contentionDelay by other work on the node; null also if there was none in the last minutes, and before an end
      * @param coresInShortage always null; format 1 of the state file has this field
-     * @param shareOfOwnProcesses of its CPU time; null unless it is throttled and has an exec probe
+     * @param shareOfOwnProcesses not measured; released state files have this field
      */
     public record Cpu(
             @Nullable Double cores,
@@ -235,7 +235,7 @@ public record Measurements(
                 Known.number(container.contention()),
                 isRunning ? container.cpu().contentionDelay().delay() : null,
                 null,
-                isRunning ? Known.number(container.shareOfOwnProcesses()) : null);
+                null);
     }
 
     private static @Nullable Throttling throttling(CpuMax quota, double share, double worst, @Nullable Delay delay) {

@@ -6,11 +6,9 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.linux.procfs.InitProcessReader;
-import io.kubepods.linux.procfs.ProcessTimeReader;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeMemory;
 import io.kubepods.measure.node.Rankings;
-import io.kubepods.model.kubelet.Pod;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -22,19 +20,14 @@ final class ContainerProcesses {
     private final PosixFiles posix;
     private final CgroupTree tree;
     private final InitProcessReader processes;
-    private final ProcessTimeReader times;
+
     private final NodeMemory memory;
 
     /** Containers of which only the first process was read. */
     private final Set<ContainerState> unread = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    ContainerProcesses(
-            PosixFiles posix,
-            CgroupTree tree,
-            InitProcessReader processes,
-            ProcessTimeReader times,
-            NodeMemory memory) {
-        this.times = times;
+    ContainerProcesses(PosixFiles posix, CgroupTree tree, InitProcessReader processes, NodeMemory memory) {
+
         this.memory = memory;
         this.posix = posix;
         this.tree = tree;
@@ -64,25 +57,11 @@ final class ContainerProcesses {
         }
         InitProcess init = mustSearch || known == null ? search(container, known, now) : known;
         container.setInit(init);
-        readOwnShare(container, now);
+
         if (!container.isNamed()) {
             readAll(container, now); // the name of its first process may show that it is a sandbox
         }
         return true;
-    }
-
-    /** The runtime starts an exec probe, so its CPU time is in the container's cgroup, but belongs to none of the container's processes. */
-    private void readOwnShare(ContainerState container, long now) {
-        Pod pod = container.pod().fromApi();
-        if (pod == null
-                || !container.throttle().hasThrottling()
-                || !pod.lifecycle().container(container.name()).hasExecProbe()) {
-            return;
-        }
-        double share = times.seconds(container.processes(), now) * 1e6 / container.usageMicros();
-        if (share >= 0) { // a probe may end during the read
-            container.setShareOfOwnProcesses(share);
-        }
     }
 
     /** Reads the processes that {@link #read} has left, and computes the order of OOM kills. */

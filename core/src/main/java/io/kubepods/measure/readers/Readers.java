@@ -10,7 +10,6 @@ import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.ValueReader;
 import io.kubepods.linux.procfs.InitProcessReader;
 import io.kubepods.linux.procfs.NetworkReader;
-import io.kubepods.linux.procfs.ProcessTimeReader;
 import io.kubepods.measure.host.HostReader;
 import io.kubepods.measure.host.OomHandlers;
 import io.kubepods.measure.limits.LimitsReader;
@@ -72,7 +71,7 @@ public final class Readers {
         waits = new WaitsReader(model, cgroups, memories);
         doesAnyWaitForIo = waits::doesAnyWaitForIo;
         limits = new LimitsReader(posix, values, directories, procfs);
-        processes = new InitProcessReader(values, directories, procfs);
+        processes = new InitProcessReader(posix, values, directories, procfs);
         system = new SystemCgroups(values, cgroups, processes);
         scrapes = new ScrapeReader(
                 model,
@@ -81,8 +80,7 @@ public final class Readers {
                 events,
                 memories,
                 limits,
-                new ContainerProcesses(
-                        posix, tree, processes, new ProcessTimeReader(values, directories, procfs), machine.memory),
+                new ContainerProcesses(posix, tree, processes, machine.memory),
                 new Networks(model, processes, new NetworkReader(posix, values, procfs)),
                 new ExtraReader(model, machine.memory, cgroups, system, processes));
     }

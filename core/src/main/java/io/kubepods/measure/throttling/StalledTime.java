@@ -115,8 +115,9 @@ public final class StalledTime {
         if (sum != Value.ABSENT) {
             sum += Math.max(Math.max(moreOwn, moreInner), morePod);
         } else if (ofContainer != Value.ABSENT || podMicros != Value.ABSENT) {
-            // It is unknown how much of the pod's earlier throttled time belongs to this container.
-            sum = Math.max(ofContainer, 0);
+            // An older container starts at 0. Its own counter is a little below the previous agent's estimate,
+            // and after such a fall Prometheus would add the whole value again.
+            sum = Math.max(moreOwn, moreInner);
         }
         return moreOwn + moreInner + morePod;
     }
@@ -134,5 +135,10 @@ public final class StalledTime {
     /** The total in microseconds, summed over CPUs; {@link Value#ABSENT} if nothing was read yet. */
     public long micros() {
         return sum == Value.ABSENT ? sum : sum + ahead;
+    }
+
+    /** Like {@link #micros}, but never ahead of cpu.stat.local, from which the next agent continues. */
+    public long exportedMicros() {
+        return isReported() ? sum : micros();
     }
 }

@@ -7,12 +7,14 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.sampler.NodeScenario;
+import io.kubepods.sampler.SavedState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent that is ended at any time loses nothing that was counted, doubles nothing, and finds what happened meanwhile. */
@@ -271,5 +273,31 @@ class OomRestartTest extends NodeScenario {
         oom.restartAndSettle();
 
         assertEquals(Map.of("kubepods", "2 unknown=1", "burstable", "2 unknown=1"), oom.shown());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, false", "2, false", "3, false", "0, true", "1, true", "2, true", "3, true"})
+    void aStopSoonAfterAKillKeepsItsCause(int ticks, boolean isReadBeforeRemoval) {
+        oom.twoContainers("max");
+        oom.settle();
+        oom.ownLimit(containerPath(1, 1), 1);
+        removeAndRestart(containerPath(1, 1), ticks, isReadBeforeRemoval);
+        oom.oom(podPath(1), containerPath(1, 2), 1, true);
+        removeAndRestart(containerPath(1, 2), ticks, isReadBeforeRemoval);
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("2 pod_limit=1", oom.shown("shop-0/log"));
+    }
+
+    private void removeAndRestart(String container, int ticks, boolean isReadBeforeRemoval) {
+        oom.ticks(isReadBeforeRemoval ? 1 : 0);
+        oom.remove(container);
+        for (int i = 0; i < ticks; i++) {
+            new SavedState(node.sampler).markUnsaved(); // as when the agent stops
+            oom.tick();
+        }
+        oom.restart();
+        oom.ticks(15);
+        new SavedState(node.sampler).markUnsaved();
+        oom.tick();
     }
 }

@@ -14,6 +14,7 @@ import io.kubepods.linux.kernel.ErrorCounts;
 import io.kubepods.linux.kernel.KernelDirectories;
 import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.ValueReader;
 import io.kubepods.linux.procfs.InitProcessReader;
 import java.nio.file.Path;
@@ -156,8 +157,8 @@ class HostileCgroupsTest implements CgroupTree.Listener {
             }
             cgroup(containerPath(1, 2) + "/x" + i);
         }
-        InitProcessReader processes =
-                new InitProcessReader(new ValueReader(this::read, errors, errors), this::list, Path.of("/proc"));
+        InitProcessReader processes = new InitProcessReader(
+                new PosixFiles(), new ValueReader(this::read, errors, errors), this::list, Path.of("/proc"));
         for (String path : List.of(CONTAINER, containerPath(1, 2))) {
             listings = 0;
             reads = 0;

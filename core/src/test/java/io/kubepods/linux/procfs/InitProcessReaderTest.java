@@ -67,7 +67,7 @@ class InitProcessReaderTest {
     }
 
     private InitProcessReader with(KernelFiles files) {
-        return new InitProcessReader(new ValueReader(files, readErrors, malformed), posix, node.procfs);
+        return new InitProcessReader(posix, new ValueReader(files, readErrors, malformed), posix, node.procfs);
     }
 
     @AfterEach
@@ -81,8 +81,8 @@ class InitProcessReaderTest {
         return found == null ? 0 : found.pid();
     }
 
-    private void process(int pid, int parent, String nsPids, long startTime) {
-        node.process(CONTAINER, pid, new ProcessFiles("p" + pid, parent, nsPids, startTime));
+    private void process(int pid, int parent, String nsPids) {
+        node.process(CONTAINER, pid, new ProcessFiles("p" + pid, parent, nsPids));
     }
 
     private void nothingIsCounted() {
@@ -94,37 +94,36 @@ class InitProcessReaderTest {
 
     @Test
     void theFirstOfItsPidNamespace() {
-        process(300, 200, "300\t17", 1);
-        process(200, 90, "200\t1", 5);
-        process(100, 90, "100\t20", 2);
+        process(300, 200, "300\t17");
+        process(200, 90, "200\t1");
+        process(100, 90, "100\t20");
         InitProcess found = processes.find(container, 0);
         assertNotNull(found);
         assertEquals(200, found.pid());
         assertEquals("p200", found.command());
-        assertEquals(5, found.startTime);
         nothingIsCounted();
     }
 
     @Test
     void inASharedPidNamespaceTheOneWhoseParentIsOutside() {
-        process(400, 300, "400", 1);
-        process(300, 90, "300", 9);
-        process(500, 300, "500", 2);
+        process(400, 300, "400");
+        process(300, 90, "300");
+        process(500, 300, "500");
         assertEquals(300, found());
     }
 
     @Test
-    void ofSeveralWithParentsOutsideTheOneThatBeganFirst() {
-        process(700, 91, "700\t70", 30);
-        process(300, 90, "300\t30", 10);
-        process(500, 92, "500\t50", 20);
-        assertEquals(300, found());
+    void ofSeveralWithParentsOutsideTheOneThatJoinedFirst() {
+        process(700, 91, "700\t70");
+        process(300, 90, "300\t30");
+        process(500, 92, "500\t50");
+        assertEquals(700, found());
     }
 
     @Test
     void aContainerInTheContainerHasANumberOneToo() {
-        process(900, 800, "900\t77\t1", 1);
-        process(800, 90, "800\t1", 2);
+        process(900, 800, "900\t77\t1");
+        process(800, 90, "800\t1");
         assertEquals(800, found());
         node.write(CONTAINER, "cgroup.procs", "800\n900\n");
         assertEquals(800, found());
@@ -132,8 +131,8 @@ class InitProcessReaderTest {
 
     @Test
     void theNodesOwnFirstProcessIsNoContainers() {
-        process(1, 0, "1", 1);
-        process(800, 90, "800\t1", 2);
+        process(1, 0, "1");
+        process(800, 90, "800\t1");
         assertEquals(800, found());
     }
 
@@ -141,17 +140,17 @@ class InitProcessReaderTest {
     void processesInCgroupsBelowOnly() {
         node.cgroup(CONTAINER + "/system.slice/sshd.service");
         node.cgroup(CONTAINER + "/init.scope");
-        node.process(CONTAINER + "/system.slice/sshd.service", 300, new ProcessFiles("sshd", 200, "300\t9", 2));
-        node.process(CONTAINER + "/init.scope", 200, new ProcessFiles("systemd", 90, "200\t1", 3));
+        node.process(CONTAINER + "/system.slice/sshd.service", 300, new ProcessFiles("sshd", 200, "300\t9"));
+        node.process(CONTAINER + "/init.scope", 200, new ProcessFiles("systemd", 90, "200\t1"));
         assertEquals(200, found());
         nothingIsCounted();
     }
 
     @Test
     void ownProcessesComeBeforeThoseBelow() {
-        process(300, 90, "300\t1", 2);
+        process(300, 90, "300\t1");
         node.cgroup(CONTAINER + "/docker/x");
-        node.process(CONTAINER + "/docker/x", 200, new ProcessFiles("inner", 90, "200\t1", 1));
+        node.process(CONTAINER + "/docker/x", 200, new ProcessFiles("inner", 90, "200\t1"));
         assertEquals(300, found());
     }
 
@@ -173,8 +172,8 @@ class InitProcessReaderTest {
 
     @Test
     void aProcessThatHasEnded() {
-        process(200, 90, "200\t1", 1);
-        process(300, 90, "300\t31", 2);
+        process(200, 90, "200\t1");
+        process(300, 90, "300\t31");
         node.end(200);
         assertEquals(300, found());
         node.end(300);
@@ -183,9 +182,9 @@ class InitProcessReaderTest {
     }
 
     @Test
-    void aProcessThatEndsBetweenItsTwoFiles() {
-        process(200, 90, "200\t1", 1);
-        failing.put("/200/stat", Errno.ESRCH);
+    void aProcessThatEndsDuringTheRead() {
+        process(200, 90, "200\t1");
+        failing.put("/200/status", Errno.ESRCH);
         assertEquals(0, found());
         nothingIsCounted();
     }
@@ -215,7 +214,7 @@ class InitProcessReaderTest {
 
     @Test
     void troubleWithAProcessIsCounted() {
-        process(200, 90, "200\t1", 1);
+        process(200, 90, "200\t1");
         failing.put("/200/status", Errno.EACCES);
         assertEquals(0, found());
         assertEquals(1, readErrors.count(new Kind("status", "EACCES")));
@@ -223,7 +222,7 @@ class InitProcessReaderTest {
 
     @Test
     void malformedPidsAreCountedAndTheOthersStand() {
-        process(200, 90, "200\t1", 1);
+        process(200, 90, "200\t1");
         node.write(CONTAINER, "cgroup.procs", "x\n200\n");
         assertEquals(200, found());
         assertEquals(1, malformed.count(new Kind("cgroup.procs", "malformed")));
@@ -233,8 +232,8 @@ class InitProcessReaderTest {
     void aListThatEndsInTheMiddleOfANumberDoesNotLeakIntoTheNext() {
         node.cgroup(CONTAINER + "/a");
         node.cgroup(CONTAINER + "/b");
-        node.process(CONTAINER + "/a", 200, new ProcessFiles("x", 90, "200\t1", 1));
-        node.process(CONTAINER + "/b", 200, new ProcessFiles("x", 90, "200\t1", 1));
+        node.process(CONTAINER + "/a", 200, new ProcessFiles("x", 90, "200\t1"));
+        node.process(CONTAINER + "/b", 200, new ProcessFiles("x", 90, "200\t1"));
         int[] reads = {0};
         InitProcessReader cut = with((file, offset, into) -> {
             boolean isBelow =
@@ -253,8 +252,8 @@ class InitProcessReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "Name:\tx\n", "Name:\tx\nPPid:\t?\nNSpid:\t?\n", "\0\0\0"})
     void aMalformedStatusIsNoCandidate(String text) throws IOException {
-        process(200, 90, "200", 1);
-        process(300, 90, "300", 2);
+        process(200, 90, "200");
+        process(300, 90, "300");
         Files.writeString(node.procfs.resolve("200/status"), text);
         assertEquals(300, found());
     }
@@ -262,11 +261,10 @@ class InitProcessReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"a b", "x) S 1 (", ")", "((", "NSpid:\t1"})
     void aNameOfItsOwnChoosing(String command) {
-        node.process(CONTAINER, 200, new ProcessFiles(command, 90, "200\t1", 77));
+        node.process(CONTAINER, 200, new ProcessFiles(command, 90, "200\t1"));
         InitProcess found = processes.find(container, 0);
         assertNotNull(found);
         assertEquals(command, found.command());
-        assertEquals(77, found.startTime);
     }
 
     @Test
@@ -350,14 +348,14 @@ class InitProcessReaderTest {
         node.end(200);
         assertFalse(processes.read(init, 0));
         node.write(CONTAINER, "cgroup.procs", "");
-        process(200, 90, "200\t1", 999);
+        process(200, 90, "200\t1");
         if (!isKept) {
             posix.close(init.directory); // the path belongs to the other process
         }
         assertFalse(processes.read(init, 0));
         InitProcess again = processes.find(container, 0);
         assertNotNull(again);
-        assertEquals(999, again.startTime);
+        assertFalse(again.isSame(init));
         assertTrue(processes.read(again, 0));
         init.close(posix);
         again.close(posix);

@@ -89,7 +89,7 @@ class StalledTimeTest extends NodeScenario {
         local(API, 790_000);
         node.tick();
         assertFalse(node.reads.contains("cgroup/" + API + "/cpu.stat.local"), node.reads.toString());
-        assertEquals(800_000, stalled("api"), "a counter never falls");
+        assertEquals(790_000, stalled("api"), "the next agent continues from cpu.stat.local");
         booked(API, 1_600_000);
         local(API, 1_600_000);
         node.tick();
@@ -106,12 +106,12 @@ class StalledTimeTest extends NodeScenario {
         booked(POD, 90_000_000);
         booked(API, 700_000);
         node.tick();
-        assertEquals(700_000, stalled("api"), "what it booked itself");
+        assertEquals(0, stalled("api"), "an earlier agent may have estimated more than its own counter has");
         for (int i = 1; i <= 60; i++) {
             booked(API, 700_000 + 800_000L * i);
             node.tick();
         }
-        assertEquals(48_700_000, stalled("api"));
+        assertEquals(48_000_000, stalled("api"));
         assertEquals(0, stalled("log"));
     }
 

@@ -137,7 +137,7 @@ class PrometheusPortableLiveTest {
                 .matcher(Files.readString(Repository.path("docs/tasks.md")))
                 .results()
                 .map(block -> block.group(1))
-                .collect(Collectors.joining("", "groups:\n- name: own\n  rules:\n", ""));
+                .collect(Collectors.joining("", Files.readString(Rules.PLAIN) + "- name: own\n  rules:\n", ""));
         return Files.writeString(directory.resolve("own.yaml"), rules);
     }
 
@@ -153,8 +153,8 @@ class PrometheusPortableLiveTest {
             }
             node.setScraperUp(true);
         });
-        expectOnce("CpuThrottled", 15, 22);
-        expectOnce("OomKill", 20, 36);
+        expectOnce("ThrottleRatioHigh", 15, 26);
+        expectOnce("OomKill", 21, 28);
         for (JsonNode rule : Rules.all(file)) {
             ruler.expect("group(" + SimulatedRuler.firing("min", "alertname=" + rule.path("alert")) + ")", "{}");
         }
@@ -182,9 +182,9 @@ class PrometheusPortableLiveTest {
             node.node.count(cgroup, PlainNode.Event.OOM, 1);
             node.node.count(cgroup, PlainNode.Event.OOM_KILL, 1);
         });
-        expectOnce("CpuThrottled", 15, 22);
-        expectOnce("OomKill", 20, 36);
-        ruler.expect("ALERTS{container!='', alertname='OomKill'} offset 45m");
+        expectOnce("ThrottleRatioHigh", 15, 26);
+        expectOnce("OomKill", 21, 28);
+        ruler.expect("ALERTS{container!='', alertname='KubepodsOomKill'} offset 45m");
         ruler.check(directory);
     }
 

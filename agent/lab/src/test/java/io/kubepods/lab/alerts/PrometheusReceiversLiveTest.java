@@ -296,4 +296,38 @@ class PrometheusReceiversLiveTest {
             assertEquals(30, message.path("alerts").size());
         }
     }
+
+    @ParameterizedTest(name = "route {index}")
+    @MethodSource("routes")
+    void thePlainAlertIsSentOnlyIfNoOtherReportsItsKill(String route) throws Exception {
+        try (RunningAlertmanager alertmanager = alertmanager(route)) {
+            alertmanager.post(
+                    List.of(
+                            warning("Oom", "workload", "web"),
+                            warning("OomLoop", "workload", "api"),
+                            warning("NodeOom", "instance", "n1"),
+                            warning("OomInUnknownPod", "instance", "n1")),
+                    List.of());
+            alertmanager.messages.take();
+            alertmanager.post(
+                    List.of(
+                            warning("OomKill", "workload", "web", "pod", "web-0"),
+                            warning("OomKill", "workload", "api", "pod", "api-0"),
+                            warning("OomKill", "workload", "db", "pod", "db-0", "instance", "n1", "cause", "node"),
+                            warning("OomKill", "pod", "uid", "instance", "n1"),
+                            warning(
+                                    "OomKill",
+                                    "workload",
+                                    "other",
+                                    "pod",
+                                    "other-0",
+                                    "instance",
+                                    "n1",
+                                    "cause",
+                                    "container_limit")),
+                    List.of());
+            assertEquals(
+                    List.of("other-0"), alertmanager.alerts("inhibited=false").findValuesAsString("pod"));
+        }
+    }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The released rules by workload with this agent. {@code agent/lab/build-releases} copies them. */
 class ReleasesRulesLiveTest {
     @ParameterizedTest
-    @ValueSource(strings = "4c4a60a2")
+    @ValueSource(strings = {"4c4a60a2", "f0eb8269"})
     void theyFireWithTheSameValuesAsToday(String commit, @TempDir Path directory) throws Exception {
         Path released =
                 Path.of(System.getProperty("kubepods.releases", "target/releases"), commit, "workloads.rules.yaml");

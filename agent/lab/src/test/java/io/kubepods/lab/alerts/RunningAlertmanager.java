@@ -146,7 +146,11 @@ public final class RunningAlertmanager implements AutoCloseable {
     }
 
     JsonNode silencedAlerts() throws IOException {
-        try (InputStream answer = URI.create("http://" + address + "/api/v2/alerts?active=false&inhibited=false")
+        return alerts("active=false&inhibited=false");
+    }
+
+    JsonNode alerts(String filter) throws IOException {
+        try (InputStream answer = URI.create("http://" + address + "/api/v2/alerts?" + filter)
                 .toURL()
                 .openStream()) {
             return JsonMapper.shared().readTree(answer);

@@ -42,6 +42,9 @@ class PrometheusTopWorkloadsLiveTest {
                   - {series: 'kubepods_container_oom_incidents_total{%3$s}', values: &db _x20 1 2 3x30 stale _x46 1 2 3x198}
                   - {series: 'namespace_pod_container:kubepods_oom_incidents:nonzero{%3$s}', values: *db}
                   - {series: 'kubepods_container_oom_last_timestamp_seconds{%3$s}', values: _x20 5990 6290 6590x30 stale _x46 29990 30290 30590x198}
+                  - {series: 'kubepods_ooms_total{%1$s, workload="api"}', values: _x49 0 1x9 4x95 stale}
+                  - {series: 'kubepods_ooms_total{%2$s, workload="api"}', values: _x199 0 1x100}
+                  - {series: 'kubepods_ooms_total{%3$s, workload="db"}', values: _x19 0 1 2 3x30 stale _x45 0 1 2 3x198}
                 promql_expr_test:
             """.formatted(killed("api-old"), killed("api-new"), killed("db-0").replace("\"a\"", "\"b\""));
 
@@ -55,7 +58,7 @@ class PrometheusTopWorkloadsLiveTest {
                 .toList()) {
             test.append(expect("round(100 * (" + query + "))", sample("worker", 100) + ", " + sample("api", 25)));
         }
-        for (String query : Stream.of(panel("Workloads with the most OOM kills"), inManual("oom_incidents"))
+        for (String query : Stream.of(panel("Workloads with the most OOM kills"), inManual("ooms_total"))
                 .toList()) {
             test.append(expect(query, sample("api", 5) + ", " + sample("db", 6)));
         }

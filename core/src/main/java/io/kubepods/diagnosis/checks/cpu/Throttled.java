@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Trait;
@@ -12,6 +13,7 @@ import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.sizing.BusySidecar;
 import java.util.Objects;
 import java.util.Set;
@@ -62,8 +64,18 @@ public final class Throttled implements Check {
         if (BusySidecar.isCapped(facts.spec(), facts.measured().container())) {
             problem.fix("Find out why this sidecar is so busy. With a higher limit, it may use up that of the pod.");
         }
-        ExecProbeEvidence.addTo(RuntimeEvidence.addToThrottling(problem, facts.measured(), own), cpu);
+        addRemedies(problem, facts, own);
         return Result.of(delay.withoutNeedlessFix(problem));
+    }
+
+    /** Adds what may help besides a higher limit. */
+    static void addRemedies(Problem.Builder problem, Facts facts, Measurements.Throttling own) {
+        RuntimeEvidence.addToThrottling(problem, facts.measured(), own);
+        Pod pod = facts.pod();
+        if (pod != null
+                && pod.lifecycle().container(facts.measured().container()).hasExecProbe()) {
+            problem.then(FixWords.CHEAPER_PROBE);
+        }
     }
 
     static Problem.Builder problem(LimitDelay delay, Measurements.Throttling limit, Measurements.Cpu cpu) {

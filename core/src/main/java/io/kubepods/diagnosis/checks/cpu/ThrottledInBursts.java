@@ -8,7 +8,6 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.checks.ListenOverflows;
-import io.kubepods.diagnosis.checks.runtime.RuntimeEvidence;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import java.util.Objects;
@@ -66,7 +65,7 @@ public final class ThrottledInBursts implements Check {
         if (isOwnWarning || (!isTooEarly && (Throttled.hasBurst(cpu, own) || seconds(cpu) >= MANY_SECONDS))) {
             Problem.Builder problem =
                     problem(byOwn, cpu, own).fix(Raise.limit(Resource.CPU)).then("The limit must cover the bursts.");
-            ExecProbeEvidence.addTo(RuntimeEvidence.addToThrottling(problem, facts.measured(), own), cpu);
+            Throttled.addRemedies(problem, facts, own);
             return Result.of(byOwn.withoutNeedlessFix(problem));
         }
         return Result.FINE;

@@ -5,12 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.linux.cgroup.LiesToTheParser;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.Errno;
-import io.kubepods.linux.kernel.ErrorCounts;
-import io.kubepods.linux.kernel.KernelDirectory;
-import io.kubepods.linux.kernel.KernelFiles;
-import io.kubepods.linux.kernel.ValueReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Field 22 of /proc/PID/stat. */
-class StartTimeTest extends LiesToTheParser {
-    private static final KernelDirectory PROCESS = new KernelDirectory(Path.of("/proc/4711"));
+class ProcessStatTest extends LiesToTheParser {
+    private static final int START_TIME = 22;
     private static final String BEFORE = " S 4690 4712 4713 0 -1 4194560 5489 1 70 2 505 338 3 4 20 6 17 8 ";
 
     @Override
@@ -29,21 +24,12 @@ class StartTimeTest extends LiesToTheParser {
 
     @Override
     protected Map<String, Object> parsed(byte[] text, int length) {
-        long time = startTime((file, offset, into) -> {
-            // The buffer still has the end of an earlier read after it.
-            System.arraycopy(text, 0, into, 0, text.length);
-            return length;
-        });
+        long time = ProcessStat.number(text, length, START_TIME);
         Map<String, Object> fields = new HashMap<>();
         if (time != Value.ABSENT) {
             fields.put("start", time);
         }
         return fields;
-    }
-
-    private static long startTime(KernelFiles files) {
-        ErrorCounts errors = new ErrorCounts("errors_total");
-        return InitProcess.startTime(new ValueReader(files, errors, errors), PROCESS, 0);
     }
 
     private long startTime(String text) {
@@ -76,6 +62,6 @@ class StartTimeTest extends LiesToTheParser {
 
     @Test
     void noProcess() {
-        assertEquals(Value.ABSENT, startTime((file, offset, into) -> -Errno.ENOENT));
+        assertEquals(Value.ABSENT, ProcessStat.number(new byte[0], -Errno.ENOENT, START_TIME));
     }
 }

@@ -1,0 +1,92 @@
+package io.kubepods.lab.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Compares the README's query for OOM kills with the kernel's log of a real node. {@code agent/lab/counter/guest.sh} has the steps. */
+class OomCounterLiveTest {
+    private static NodeLab lab;
+
+    @BeforeAll
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
+    static void run() throws IOException, InterruptedException {
+        lab = new NodeLab("counter");
+        lab.shareInstallCommands(Repository.path("README.md"), "readme.sh");
+        String query = Files.readAllLines(Repository.path("README.md")).stream()
+                .filter(line -> line.contains("increase(kubepods_ooms_total"))
+                .findFirst()
+                .orElseThrow();
+        Files.writeString(lab.share.resolve("query"), query);
+        lab.runCluster();
+    }
+
+    /** A pod that comes and goes while no agent runs is known only by its uid. */
+    private static Map<String, Long> killsInKernelLog() throws IOException {
+        Map<String, Long> kills = new TreeMap<>();
+        for (String line : lab.text("pods").lines().toList()) {
+            String[] uidAndName = line.split(" ", -1);
+            Pattern kill = Pattern.compile("oom-kill:.*task_memcg=.*" + uidAndName[0].replace('-', '_'));
+            kills.put(
+                    uidAndName[line.contains("during-job") ? 0 : 1],
+                    kill.matcher(lab.text("kernel")).results().count());
+        }
+        return kills;
+    }
+
+    private static Stream<JsonNode> results(String file) throws IOException {
+        return JsonMapper.shared()
+                .readTree(lab.text(file))
+                .requiredAt("/data/result")
+                .valueStream();
+    }
+
+    private static String pod(JsonNode result) {
+        return result.at("/metric/pod").asString("");
+    }
+
+    private static Map<String, Long> byPod(String file) throws IOException {
+        return results(file)
+                .collect(Collectors.toMap(
+                        OomCounterLiveTest::pod,
+                        each -> Long.parseLong(each.at("/value/1").asString()),
+                        Long::sum,
+                        TreeMap::new));
+    }
+
+    private static Set<String> podsWith(String alert) throws IOException {
+        return results("alerts.json")
+                .filter(each -> each.at("/metric/alertname").asString().equals(alert))
+                .map(OomCounterLiveTest::pod)
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void theQueryCountsEachKillOnce() throws IOException {
+        Map<String, Long> kills = killsInKernelLog();
+        System.out.println("kernel: " + kills + "\ncAdvisor: " + byPod("cadvisor.json"));
+        assertTrue(kills.values().stream().mapToLong(Long::longValue).sum() >= 15, kills::toString);
+        assertEquals(kills, byPod("agent.json"));
+    }
+
+    @Test
+    void bothPlainAlertsFire() throws IOException {
+        assertEquals(killsInKernelLog().keySet(), podsWith("KubepodsOomKill"));
+        assertEquals(Set.of("busy"), podsWith("KubepodsThrottleRatioHigh"));
+    }
+}

@@ -1,0 +1,75 @@
+# Run with: promtool test rules plain.test.yaml
+rule_files: [plain.rules.yaml]
+
+tests:
+- name: one minute in ten is calm
+  interval: 1m
+  input_series:
+  - series: kubepods_container_cpu_throttle_ratio{namespace="shop", pod="api-0", container="api"}
+    values: 0.8x8 0 0.8x8 0 0.8x8
+  alert_rule_test: &throttled
+  - {eval_time: 14m, alertname: KubepodsThrottleRatioHigh}
+  - eval_time: 17m
+    alertname: KubepodsThrottleRatioHigh
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: shop, pod: api-0, container: api}
+      exp_annotations:
+        summary: Container api of shop/api-0 is often throttled.
+        description: 'A CPU limit stops it in 80% of its periods. Run: kubectl kubepods explain api-0 -n shop'
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottleratiohigh
+
+- name: one minute in ten has no scrape
+  interval: 1m
+  input_series:
+  - series: kubepods_container_cpu_throttle_ratio{namespace="shop", pod="api-0", container="api"}
+    values: 0.8x8 stale 0.8x8 stale 0.8x8
+  alert_rule_test: *throttled
+
+- name: the pod's limit throttles it
+  interval: 1m
+  input_series:
+  - series: kubepods_container_cpu_throttle_ratio{namespace="shop", pod="api-0", container="api"}
+    values: 0x20
+  - series: kubepods_container_cpu_throttle_ratio_by_pod{namespace="shop", pod="api-0", container="api"}
+    values: 0.8x20
+  alert_rule_test: *throttled
+
+- name: a busy start and a low ratio are quiet
+  interval: 1m
+  input_series:
+  - series: kubepods_container_cpu_throttle_ratio{namespace="shop", pod="api-0", container="api"}
+    values: 1x5 0.2x20
+  alert_rule_test:
+  - {eval_time: 17m, alertname: KubepodsThrottleRatioHigh}
+
+- name: each kill alerts, and a lost state file does not
+  interval: 1m
+  input_series:
+  - series: kubepods_ooms_total{namespace="shop", pod="api-0", container="api", cause="container_limit"}
+    values: 0 1x18 2x9 stale
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: KubepodsOomKill
+    exp_alerts: &killed
+    - exp_labels: {severity: warning, namespace: shop, pod: api-0, container: api, cause: container_limit}
+      exp_annotations:
+        summary: A process was OOM-killed in container api of shop/api-0.
+        description: 'The cause is container_limit. Run: kubectl kubepods explain api-0 -n shop'
+        runbook_url: &runbook https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomkill
+  - {eval_time: 8m, alertname: KubepodsOomKill}
+  - {eval_time: 20m, alertname: KubepodsOomKill, exp_alerts: *killed}
+  - {eval_time: 31m, alertname: KubepodsOomKill}
+
+- name: a pod without a name
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_ooms_total{instance="node-1", cause="unknown"}', values: 0 1}
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: KubepodsOomKill
+    exp_alerts:
+    - exp_labels: {severity: warning, instance: node-1, cause: unknown}
+      exp_annotations:
+        summary: A process was OOM-killed in an unknown pod on node-1.
+        description: 'The cause is unknown. Run: kubectl kubepods incidents -A'
+        runbook_url: *runbook
