@@ -1113,7 +1113,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit of 256Mi. Raise limits.memory, or find out what fills the memory. Its memory was still growing, so look for a leak if it is killed again. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: a leak that has killed before"
@@ -1128,7 +1128,7 @@ tests:
     exp_alerts:
     - exp_labels: {cluster: prod, instance: n1, namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit of 256Mi. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit of 256Mi. Raise limits.memory, or find out what fills the memory. Its memory was still growing, so look for a leak if it is killed again. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: "KubepodsOom: a spike during slow growth"
@@ -1443,7 +1443,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit. Its memory grows steadily, so look for a leak. A higher limit only delays the next kill. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit. Raise limits.memory, or find out what fills the memory. Its memory was still growing, so look for a leak if it is killed again. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: the alert about a delay has the delay and the recommended limit

@@ -11,13 +11,13 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }}{{ if eq $labels.problem "killed" }} probably{{ end }} ran out of memory.'
       description: >-
         {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
-        {{- else }}The kernel killed a process at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
-        {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
+        {{- else }}The kernel killed a process at {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
+        {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 
@@ -27,13 +27,13 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps running out of memory.'
       description: >-
-        It was killed {{ $value }} times at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
-        {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
+        It was killed {{ $value }} times at {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
+        {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
 
@@ -65,7 +65,7 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is down, or keeps failing.'
       description: >-
-        The problem is {{ $labels.problem }}.
+        {{ with $labels.cause }}Its status showed {{ . }}. {{ end }}The problem is {{ $labels.problem }}.
         {{- if eq $labels.setting "requests.cpu" }} It waited for CPUs that other work used, which probably made a probe fail.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.
@@ -80,13 +80,12 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps restarting while it is throttled.'
       description: >-
-        It was terminated {{ $value }} times, probably because {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
+        It was terminated {{ $value }} times, probably because {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
         {{- if $labels.option }} Set {{ $labels.option }}.
-        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
-        {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.
-        The surest fix is to remove the limit, but a Guaranteed pod becomes Burstable if you remove or raise only the limit.
-        {{- else }} The surest fix is to remove the limit.{{ end }}{{ end }}
+        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
 
@@ -96,14 +95,13 @@ groups:
     annotations:
       summary: 'A CPU limit keeps delaying the work of {{ $labels.namespace }}/{{ $labels.pod }}.'
       description: >-
-        Container {{ $labels.container }} waits for {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}.
+        Container {{ $labels.container }} waits for {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}.
         {{ if gt $value 0.0 }}Each delay lasts up to about {{ printf "%.2g" $value }} s.{{ else }}It never catches up.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
-        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
-        {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.
-        The surest fix is to remove the limit, but a Guaranteed pod becomes Burstable if you remove or raise only the limit.
-        {{- else }} The surest fix is to remove the limit.{{ end }}{{ end }}
+        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
@@ -128,11 +126,11 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is slowed down by a memory limit.'
       description: >-
-        It rereads its files or waits for memory at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}.
+        It rereads its files or waits for memory at {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         If it reads more data than the node can cache, no limit may be enough. Then add the annotation kubepods-exporter/accept: reclaiming to the pod template.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -144,12 +142,12 @@ groups:
     annotations:
       summary: 'The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.'
       description: >-
-        Look for a leak. A higher limit only delays the kill.
+        It may have a leak.
         At this rate, the memory reaches a limit in {{ $value | humanizeDuration }}.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} To gain time, raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -160,11 +158,11 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is close to a memory limit.'
       description: >-
-        Its working set stays near {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
+        Its working set stays near {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -178,8 +176,8 @@ groups:
         The runbook says what that means.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -191,7 +189,9 @@ groups:
       summary: 'Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits.'
       description: >-
         All pods together, or the node itself, had no memory left ({{ $labels.cause }}).
+        {{- range printf `topk(3, max by (namespace, pod) (last_over_time(kubepods_alert{alert="node_oom_victim", cluster=%q, instance=%q}[5m])))` (index $labels "cluster") (index $labels "instance") | query }} It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}
         {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
+        Raise the pods' requests.memory to what they use.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
 
@@ -293,7 +293,7 @@ groups:
         {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes uses much of the CPU time. Do not limit it, but find out why it is so busy.
         {{- else if eq $labels.cause "system_service" }} This system service uses much of the CPU time. Unless pods depend on it, limit it.
         {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they need. Raise their requests.cpu.
-        {{- else }} The node is full, so higher requests do not help. Add nodes, or run fewer pods.{{ end }}
+        {{- else }} Add nodes, or run fewer pods. If the node has CPU left to request, a higher requests.cpu may also help a waiting pod.{{ end }}
         Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
 

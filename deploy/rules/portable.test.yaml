@@ -12,7 +12,7 @@ tests:
     - exp_labels: {alert: "oom_loop", problem: "oom_killed", cause: "container_limit", limit: "256Mi", setting: "limits.memory", recommended: "368Mi", leak: "true", namespace: "shop", pod: "p", container: "c", severity: critical}
       exp_annotations:
         summary: Container c of shop/p keeps running out of memory.
-        description: "It was killed 4 times at a memory limit of 256Mi (container_limit). Its memory grows steadily, so look for a leak. A higher limit only gains time. Raise limits.memory to 368Mi. Run: kubectl kubepods explain p -n shop"
+        description: "It was killed 4 times at a memory limit of 256Mi (container_limit). Raise limits.memory to 368Mi. Its memory was still growing, so look for a leak if it is killed again. Run: kubectl kubepods explain p -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
   - {alertname: KubepodsOomLoop, eval_time: 6m}
 - interval: 1m
@@ -38,7 +38,7 @@ tests:
     - exp_labels: {alert: "throttled", problem: "throttled_in_bursts", limit: "200m", setting: "limits.cpu", recommended: "1", namespace: "shop", pod: "p", container: "c", severity: warning}
       exp_annotations:
         summary: A CPU limit keeps delaying the work of shop/p.
-        description: "Container c waits for a CPU limit of 200m. Each delay lasts up to about 1.2 s. Raise limits.cpu to 1. The surest fix is to remove the limit. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain p -n shop"
+        description: "Container c waits for a CPU limit of 200m. Each delay lasts up to about 1.2 s. Raise limits.cpu to 1. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain p -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
   - {alertname: KubepodsThrottledTooLong, eval_time: 6m}
 - interval: 1m
@@ -51,7 +51,7 @@ tests:
     - exp_labels: {alert: "memory_grows", problem: "memory_grows", namespace: "shop", pod: "p", container: "c", severity: warning}
       exp_annotations:
         summary: The memory of container c of shop/p grows steadily.
-        description: "Look for a leak. A higher limit only delays the kill. At this rate, the memory reaches a limit in 1h 30m 0s. Run: kubectl kubepods explain p -n shop"
+        description: "It may have a leak. At this rate, the memory reaches a limit in 1h 30m 0s. Run: kubectl kubepods explain p -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
   - {alertname: KubepodsMemoryGrows, eval_time: 6m}
 - interval: 1m
@@ -64,7 +64,7 @@ tests:
     - exp_labels: {alert: "node_oom", cause: "node", instance: "n1", severity: critical}
       exp_annotations:
         summary: Node n1 killed processes of pods that were within their limits.
-        description: "All pods together, or the node itself, had no memory left (node). Run: kubectl kubepods incidents -A --node n1"
+        description: "All pods together, or the node itself, had no memory left (node). Raise the pods' requests.memory to what they use. Run: kubectl kubepods incidents -A --node n1"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
   - {alertname: KubepodsNodeOom, eval_time: 6m}
 - name: an agent that is down, one without an address, and a node without one

@@ -58,17 +58,29 @@ alertmanager:
           {{- range .Alerts.Firing }}{{ if .StartsAt.After $newest.StartsAt }}{{ $newest = . }}{{ end }}{{ end }}
           {{- $changed := $newest.StartsAt }}
           {{- range .Alerts.Resolved }}{{ if .EndsAt.After $changed }}{{ $changed = .EndsAt }}{{ end }}{{ end }}
-          {{- $first := "" }}{{ $new := "" }}{{ $resolved := "" }}{{ $previous := "" }}{{ $old := "" }}
+          {{- /* Templates cannot add, so each count is the length of a string. */}}
+          {{- $first := "" }}{{ $new := "" }}{{ $resolved := "" }}{{ $old := "" }}{{ $previous := "" }}
+          {{- $newCount := "" }}{{ $resolvedCount := "" }}{{ $oldCount := "" }}{{ $others := "" }}
           {{- range .Alerts.Firing }}
-            {{- if ($changed.Add -360e9).After .StartsAt }}{{ $old = print $old "Still firing: " .Annotations.summary "\n" }}
-            {{- else if eq .Fingerprint $newest.Fingerprint }}{{ $first = print .Annotations.description "\n" }}
-            {{- else }}{{ $new = print $new .Annotations.summary " " .Annotations.description "\n" }}{{ end }}
+            {{- /* The summaries of other projects are often the same for all pods. */}}
+            {{- $subject := or (and (match "^Kubepods" .Labels.alertname) .Annotations.summary) .Annotations.description .Annotations.summary }}
+            {{- $isOld := ($changed.Add -360e9).After .StartsAt }}
+            {{- if and $isOld (lt (len $oldCount) 5) }}{{ $old = print $old "Still firing: " $subject "\n" }}{{ $oldCount = print $oldCount "x" }}
+            {{- else if and (not $isOld) (eq .Fingerprint $newest.Fingerprint) }}{{ $first = print .Annotations.description "\n" }}
+            {{- else if and (not $isOld) (lt (len $newCount) 3) }}{{ $new = print $new .Annotations.summary " " .Annotations.description "\n" }}{{ $newCount = print $newCount "x" }}
+            {{- else }}{{ $others = print $others "x" }}{{ end }}
           {{- end }}
-          {{- range $ended := .Alerts.Resolved }}{{ $line := print "Resolved: " .Annotations.summary "\n" }}
-            {{- range $.Alerts.Firing }}{{ if eq .Annotations.summary $ended.Annotations.summary }}{{ $line = "" }}{{ end }}{{ end }}
-            {{- if and (gt (len $.Alerts) 1) (ne $line $previous) }}{{ $resolved = print $resolved $line }}{{ $previous = $line }}{{ end }}
+          {{- range $ended := .Alerts.Resolved }}{{ $subject := or .Annotations.description .Annotations.summary }}
+            {{- if match "^Kubepods" .Labels.alertname }}{{ $subject = .Annotations.summary }}
+              {{- if eq (len $.Alerts) 1 }}{{ $subject = "" }}{{ end }}
+              {{- range $.Alerts.Firing }}{{ if eq .Annotations.summary $ended.Annotations.summary }}{{ $subject = "" }}{{ end }}{{ end }}
+            {{- end }}
+            {{- if eq $subject "" $previous }}
+            {{- else if lt (len $resolvedCount) 5 }}{{ $resolved = print $resolved "Resolved: " $subject "\n" }}{{ $resolvedCount = print $resolvedCount "x" }}{{ $previous = $subject }}
+            {{- else }}{{ $others = print $others "x" }}{{ end }}
           {{- end }}
-          {{- print $first $new $resolved $old | printf "%.6000s" | reReplaceAll "<" "&lt;" }}
+          {{- print $first $new $resolved $old | reReplaceAll "<" "&lt;" }}
+          {{- with $others }}{{ printf "And %d more in Alertmanager.\n" (len .) }}{{ end }}
           {{- if $first }}{{ with $newest.Annotations.dashboard_url }}<{{ . }}|Dashboard> {{ end }}{{ with $newest.Annotations.runbook_url }}<{{ . }}|Runbook>{{ end }}{{ end }}
     - name: pager
       pagerduty_configs:

@@ -22,7 +22,7 @@ tests:
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", to_old_limit: "requests.memory", limit: "1Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", cluster: "eu", label_team: "pay", leak: "true", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
-        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). Its memory grows steadily, so look for a leak. A higher limit only gains time. Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Its memory was still growing, so look for a leak if it is killed again. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
   - {alertname: KubepodsOom, eval_time: 31m}
 # Only the newest limit has an alert.
@@ -69,7 +69,7 @@ tests:
     - exp_labels: {alert: "throttled", setting: "limits.cpu", limit: "200m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
-        description: "Container c waits for a CPU limit of 200m. Each delay lasts up to about 0.62 s. Raise limits.cpu to 800m. The surest fix is to remove the limit. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "Container c waits for a CPU limit of 200m. Each delay lasts up to about 0.62 s. Raise limits.cpu to 800m. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 - interval: 1m
   input_series:
@@ -82,7 +82,7 @@ tests:
     - exp_labels: {alert: "throttled", setting: "spec.resources.limits.cpu", limit: "500m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
-        description: "Container c waits for the pod's CPU limit of 500m. It never catches up. Raise spec.resources.limits.cpu to 1000m. The command shows if the containers' own limits must rise too. The surest fix is to remove the limit. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "Container c waits for the pod's CPU limit of 500m. It never catches up. Raise spec.resources.limits.cpu to 1000m. The command shows if the containers' own limits must rise too. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 - interval: 1m
   input_series:
@@ -110,7 +110,7 @@ tests:
     - exp_labels: {alert: "memory_grows", problem: "memory_grows", setting: "limits.memory", limit: "128Mi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "The memory of container c of Deployment shop/web grows steadily."
-        description: "Look for a leak. A higher limit only delays the kill. At this rate, the memory reaches a limit in 1h 30m 0s. To gain time, raise limits.memory to 256Mi. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "It may have a leak. At this rate, the memory reaches a limit in 1h 30m 0s. To gain time, raise limits.memory to 256Mi. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
 # Replicas that are down are one alert for each fix.
 - interval: 1m
@@ -230,7 +230,7 @@ tests:
     - exp_labels: {alert: "throttled", setting: "limits.cpu", also: "requests.cpu", limit: "100m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
-        description: "Container c waits for a CPU limit of 100m. Each delay lasts up to about 0.3 s. Raise limits.cpu and requests.cpu to 400m. The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. The surest fix is to remove the limit, but a Guaranteed pod becomes Burstable if you remove or raise only the limit. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "Container c waits for a CPU limit of 100m. Each delay lasts up to about 0.3 s. Raise limits.cpu and requests.cpu to 400m. The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 # The same for memory.
 - interval: 1m
@@ -246,7 +246,7 @@ tests:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 256Mi (container_limit). Raise limits.memory and requests.memory to 512Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
-# The fix is a runtime's option.
+# An older agent gives only a runtime's option.
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="-XX:MaxRAMPercentage", option="-XX:MaxRAMPercentage=75", limit="2Gi", namespace="shop", workload_kind="Deployment", workload="web", container="c", pod="a"}', values: '1 stale'}
@@ -372,3 +372,85 @@ tests:
   - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="4", pod="b", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '_x9 +Inf stale'}
   promql_expr_test:
   - {expr: 'count by (limit) (ALERTS)', eval_time: 15m, exp_samples: [{labels: '{limit="4"}', value: 1}]}
+
+# An option follows the memory limit.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", cause="container_limit", setting="limits.memory", limit="256Mi", also_option="-XX:MaxRAMPercentage=75.0", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '536870912'}
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: KubepodsOom
+    exp_alerts:
+    - exp_labels: {alert: "oom", cause: "container_limit", setting: "limits.memory", limit: "256Mi", also_option: "-XX:MaxRAMPercentage=75.0", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "Container c of Deployment shop/web ran out of memory."
+        description: "The kernel killed a process at a memory limit of 256Mi (container_limit). Raise limits.memory to 512Mi. With the new limit, also set -XX:MaxRAMPercentage=75.0. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+
+# An option and an exec probe follow the CPU limit.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="100m", also_option="GOMAXPROCS=1", exec_probe="true", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0.4'}
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: KubepodsThrottledTooLong
+    exp_alerts:
+    - exp_labels: {alert: "throttled", setting: "limits.cpu", limit: "100m", also_option: "GOMAXPROCS=1", exec_probe: "true", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "A CPU limit keeps delaying the work of Deployment shop/web."
+        description: "Container c waits for a CPU limit of 100m. Raise limits.cpu to 400m. With the new limit, also set GOMAXPROCS=1. Its exec probe also uses this limit, so a cheaper or rarer probe may be enough. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+
+# A pod that is down has the reason of its status.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="pod_down", cause="ImagePullBackOff", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '1'}
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: KubepodsPodDown
+    exp_alerts:
+    - exp_labels: {alert: "pod_down", cause: "ImagePullBackOff", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "Container c of Deployment shop/web is down, or keeps failing."
+        description: "Its status showed ImagePullBackOff. Other replicas may still work. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
+
+# A node's OOM names its own victims.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="node_oom", cause="node", instance="n1"}', values: '1'}
+  - {series: 'kubepods_alert{alert="node_oom_victim", muted_by="node_alert", namespace="data", pod="db-1", instance="n1"}', values: '1'}
+  - {series: 'kubepods_alert{alert="node_oom_victim", muted_by="node_alert", namespace="data", pod="db-2", instance="n2"}', values: '1'}
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: KubepodsNodeOom
+    exp_alerts:
+    - exp_labels: {alert: "node_oom", cause: "node", instance: "n1", severity: critical}
+      exp_annotations:
+        summary: "Node n1 killed processes of pods that were within their limits."
+        description: "All pods together, or the node itself, had no memory left (node). It killed data/db-1. Raise the pods' requests.memory to what they use. Run: kubectl kubepods incidents -A --node n1"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
+
+# A higher request may help even if the agent recommends none.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="node_cpu_contention", cause="node_full", instance="n1"}', values: '2'}
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: KubepodsNodeCpuContention
+    exp_alerts:
+    - exp_labels: {alert: "node_cpu_contention", cause: "node_full", instance: "n1", severity: warning}
+      exp_annotations:
+        summary: "Pods keep waiting for the CPUs of n1."
+        description: "2 pods wait. Add nodes, or run fewer pods. If the node has CPU left to request, a higher requests.cpu may also help a waiting pod. Run: kubectl kubepods explain node/n1"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+
+# A team is told 1000m, tries 500m, and sets 1000m 22 minutes later. The alert about 500m fires while that limit is in force.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="300m", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '1x5 stale'}
+  - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="500m", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '_x20 1x7 stale'}
+  promql_expr_test:
+  - expr: count by (limit) (ALERTS)
+    eval_time: 21m
+    exp_samples: [{labels: '{limit="300m"}', value: 1}, {labels: '{limit="500m"}', value: 1}]

@@ -69,6 +69,23 @@ agent_flags=(--state.file=state.json)
 JAVA_TOOL_OPTIONS=-Dkubepods.advice.seconds=60 start_agent agent
 await is_ready agent
 
+request() (exec 2>/dev/null </dev/tcp/127.0.0.1/8080 && cat)
+serve() { # NAME MEMORY_IN_MIB OPTION
+  pod "$1" "$2" 1000
+  launch "$1" "$programs/java25/java" -XX:TieredStopAtLevel=1 "$3" -cp "$programs" HeapServer
+  await request
+  await_ticks agent 3
+  for _ in {1..100}; do request; done >"$1.answers"
+  end "$1"
+}
+label() { sed -n "s/.*[{,]$1=\"\([^\"]*\)\".*/\1/p" alert.txt; }
+has_alert() { get agent /metrics | grep '^kubepods_alert{.*pod="whole-limit".*recommended' >alert.txt; }
+
+# The second server has the values of the first one's alert.
+serve whole-limit 256 -XX:MaxRAMPercentage=100
+report has_alert
+serve obeyed "$(label recommended | tr -d Mi)" "$(label also_option)"
+
 jvm nine-tenths -XX:MaxRAMPercentage=90 idle
 jvm three-quarters -XX:MaxRAMPercentage=75 idle -Xmx2g
 jvm small-heap -Xmx128m idle

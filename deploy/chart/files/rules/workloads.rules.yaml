@@ -22,14 +22,14 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}{{ if eq $labels.problem "killed" }} probably{{ end }} ran out of memory.'
       description: >-
         {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
-        {{- else }}The kernel killed a process at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
+        {{- else }}The kernel killed a process at {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
         {{- if eq $labels.workload "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert=~"oom|oom_loop", cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels "cluster") $labels.namespace $labels.workload (index $labels "container") (index $labels "limit") | query }} One of the pods is {{ .Labels.pod }}.{{ end }}{{ end }}
-        {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
+        {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
@@ -47,13 +47,13 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps running out of memory.'
       description: >-
-        It was killed at least three times at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
-        {{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}
+        It was killed at least three times at {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
+        {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
@@ -79,19 +79,18 @@ groups:
 
   - alert: KubepodsPodDown
     expr: |
-      topk without (limit, request, also) (1,
-        max without (pod, instance, node, recommended, muted_by, problem,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
-          round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="pod_down", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]))
-          or ceil(last_over_time(kubepods_alert_recommended_bytes{alert="pod_down", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]) / 2^20)
-          or 0 * last_over_time(kubepods_alert{alert="pod_down", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>])))
+      max without (pod, instance, node, recommended, muted_by, problem,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+          service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+          zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
+        floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="pod_down", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]) + 0.5)
+        or ceil(last_over_time(kubepods_alert_recommended_bytes{alert="pod_down", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]) / 2^20)
+        or 0 * last_over_time(kubepods_alert{alert="pod_down", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]))
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is down, or keeps failing.'
       description: >-
-        Other replicas may still work.
+        {{ with $labels.cause }}Its status showed {{ . }}. {{ end }}Other replicas may still work.
         {{- if eq $labels.setting "requests.cpu" }} It waited for CPUs that other work used, which probably made a probe fail.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
@@ -104,51 +103,47 @@ groups:
 
   - alert: KubepodsRestartsWhileThrottled
     expr: |
-      topk without (limit, request, also) (1,
-        max without (pod, instance, node, recommended, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
-          round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="restarts_while_throttled", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]))
-          or 0 * last_over_time(kubepods_alert{alert="restarts_while_throttled", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>])))
+      max without (pod, instance, node, recommended, muted_by,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+          service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+          zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
+        floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="restarts_while_throttled", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]) + 0.5)
+        or 0 * last_over_time(kubepods_alert{alert="restarts_while_throttled", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]))
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps restarting while it is throttled.'
       description: >-
-        It was terminated at least twice, probably because {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
+        It was terminated at least twice, probably because {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
-        {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
-        {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.
-        The surest fix is to remove the limit, but a Guaranteed pod becomes Burstable if you remove or raise only the limit.
-        {{- else }} The surest fix is to remove the limit.{{ end }}{{ end }}
+        {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
 
   - alert: KubepodsThrottledTooLong
     expr: |
-      topk without (limit, request, also) (1,
-        max without (pod, instance, node, recommended, muted_by, problem,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
-          round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="throttled", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]))
-          or 0 * last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>])))
+      max without (pod, instance, node, recommended, muted_by, problem,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+          service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+          zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
+        floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="throttled", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]) + 0.5)
+        or 0 * last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]))
     labels: {severity: warning}
     annotations:
       summary: 'A CPU limit keeps delaying the work of {{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}.'
       description: >-
-        Container {{ $labels.container }} waits for {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}.
+        Container {{ $labels.container }} waits for {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }}.
         {{- range printf `max(last_over_time(kubepods_alert{alert="throttled", cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels "cluster") $labels.namespace $labels.workload (index $labels "container") (index $labels "limit") | query }} {{ if gt .Value 0.0 }}Each delay lasts up to about {{ printf "%.2g" .Value }} s.{{ else }}It never catches up.{{ end }}{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
-        {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
-        {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.
-        The surest fix is to remove the limit, but a Guaranteed pod becomes Burstable if you remove or raise only the limit.
-        {{- else }} The surest fix is to remove the limit.{{ end }}{{ end }}
+        {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
@@ -156,13 +151,12 @@ groups:
 
   - alert: KubepodsCpuContention
     expr: |
-      topk without (limit, request, also) (1,
-        max without (pod, instance, node, recommended, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
-          round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="cpu_contention", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]))
-          or 0 * last_over_time(kubepods_alert{alert="cpu_contention", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>])))
+      max without (pod, instance, node, recommended, muted_by,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+          service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+          zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
+        floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="cpu_contention", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]) + 0.5)
+        or 0 * last_over_time(kubepods_alert{alert="cpu_contention", muted_by="", exported_namespace=""<<NAMESPACES>>}[<<HOLD>>]))
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps waiting for the CPUs of its node.'
@@ -189,11 +183,11 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is slowed down by a memory limit.'
       description: >-
-        It rereads its files or waits for memory at {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}.
+        It rereads its files or waits for memory at {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         If it reads more data than the node can cache, no limit may be enough. Then add the annotation kubepods-exporter/accept: reclaiming to the pod template.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
@@ -213,12 +207,12 @@ groups:
     annotations:
       summary: 'The memory of container {{ $labels.container }} of {{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} grows steadily.'
       description: >-
-        Look for a leak. A higher limit only delays the kill.
+        It may have a leak.
         {{- range printf `min(last_over_time(kubepods_alert{alert="memory_grows", cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels "cluster") $labels.namespace $labels.workload (index $labels "container") (index $labels "limit") | query }} At this rate, the memory reaches a limit in {{ .Value | humanizeDuration }}.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} To gain time, raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -237,11 +231,11 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is close to a memory limit.'
       description: >-
-        Its working set stays near {{ if match "^spec" $labels.setting }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
+        Its working set stays near {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -263,8 +257,8 @@ groups:
         The runbook says what that means.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
-        {{- if match "^spec" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -277,7 +271,9 @@ groups:
       summary: 'Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits.'
       description: >-
         All pods together, or the node itself, had no memory left ({{ $labels.cause }}).
+        {{- range printf `topk(3, max by (namespace, pod) (last_over_time(kubepods_alert{alert="node_oom_victim", cluster=%q, instance=%q}[5m])))` (index $labels "cluster") (index $labels "instance") | query }} It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}
         {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
+        Raise the pods' requests.memory to what they use.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
       dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
@@ -377,13 +373,12 @@ groups:
   rules:
   - alert: KubepodsNodeCpuContention
     expr: |
-      bottomk without (limit, request, also) (1,
-        min without (pod, instance, node, recommended, muted_by,
-            kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-            service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-            zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
-          round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[<<HOLD>>]))
-          or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[<<HOLD>>])))
+      min without (pod, instance, node, recommended, muted_by,
+          kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+          service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+          zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
+        floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[<<HOLD>>]) + 0.5)
+        or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[<<HOLD>>]))
       or last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload=""}[<<HOLD>>])
     labels: {severity: warning}
     annotations:
@@ -395,7 +390,7 @@ groups:
         {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes uses much of the CPU time. Do not limit it, but find out why it is so busy.
         {{- else if eq $labels.cause "system_service" }} This system service uses much of the CPU time. Unless pods depend on it, limit it.
         {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they need. Raise their requests.cpu.
-        {{- else }} The node is full, so higher requests do not help. Add nodes, or run fewer pods.{{ end }}
+        {{- else }} Add nodes, or run fewer pods. If the node has CPU left to request, a higher requests.cpu may also help a waiting pod.{{ end }}
         {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param alert the label of an {@link Alert}
  * @param problem the id of a pod's problem, or what impairs the agent
- * @param cause the limit that an OOM kill has hit, the resource for which a pod was evicted, or why a node is crowded
+ * @param cause the limit that an OOM kill has hit, the resource for which a pod was evicted, why a node is crowded, or the status of a pod that is down
  * @param limit the limit that was hit or is near, as in a spec
  * @param setting the field or option for which a value is {@code recommended}
  * @param isLeak true if steady growth has led to an OOM kill

@@ -22,6 +22,7 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Known;
+import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +103,8 @@ public record PodHarms(
 
     private Harm lasting(Trigger trigger, Problem problem, Problem valued) {
         SpecLimits limits = SpecLimits.of(problem, spec());
-        AlertLabels labels = labels(trigger, problem, valued, "", raisedLimit(problem, limits), false, null);
+        String cause = trigger.alert() == Alert.POD_DOWN ? waitingReason(problem.container()) : "";
+        AlertLabels labels = labels(trigger, problem, valued, cause, raisedLimit(problem, limits), false, null);
         return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.history(), hasNoRoom(valued));
     }
 
@@ -130,13 +133,30 @@ public record PodHarms(
                 trigger,
                 problem,
                 valued,
-                cause(end),
+                trigger.alert() == Alert.POD_DOWN ? exitReason(end) : cause(end),
                 limit,
                 isLeak,
                 trigger.alert() == Alert.EVICTED ? NodeHarms.culprit(end) : null);
         int severity = (int) Math.ceil(judged.severity());
         return new Harm.Ended(
                 trigger, labels, uid, severity, limits, requireNonNull(end.id()), end.time(), hasNoRoom(valued));
+    }
+
+    /** The kubelet alternates between two reasons for a failed pull, which would give replicas two alerts. */
+    private String waitingReason(@Nullable String container) {
+        return Stream.ofNullable(pod)
+                .flatMap(each -> each.lifecycle().unready().stream())
+                .filter(each -> each.container().equals(container))
+                .flatMap(each -> Stream.ofNullable(each.waiting()))
+                .findFirst()
+                .orElse("")
+                .replace("ErrImagePull", "ImagePullBackOff");
+    }
+
+    private static String exitReason(Termination end) {
+        ContainerExit exit =
+                end.containers().isEmpty() ? null : end.containers().get(0).exit();
+        return exit == null ? "" : (exit.reason() + " (exit code " + exit.code() + ")").strip();
     }
 
     private static String cause(Termination end) {
@@ -188,7 +208,12 @@ public record PodHarms(
                 pod == null ? Map.of() : pod.info().labels(),
                 culprit,
                 mutedBy(trigger.alert()),
-                FixLabels.of(valued, setting, spec().container(container).resources(), killedAt));
+                FixLabels.of(
+                        valued,
+                        setting,
+                        spec().container(container).resources(),
+                        killedAt,
+                        pod != null && pod.lifecycle().container(container).hasExecProbe()));
     }
 
     private @Nullable String mutedBy(Alert alert) {

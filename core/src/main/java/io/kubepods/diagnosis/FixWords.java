@@ -11,6 +11,8 @@ public final class FixWords {
     public static final String CHEAPER_PROBE =
             "Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.";
 
+    public static final String MAY_LEAK = "Its memory was still growing, so look for a leak if it is killed again.";
+
     public static final String ADD_REPLICAS =
             "The node cannot spare more CPU, so add replicas instead of raising the limit.";
 
@@ -47,6 +49,8 @@ public final class FixWords {
             return change.text();
         } else if (step instanceof Raise raise) {
             return lead(raise.when()) + " " + values(raise) + ".";
+        } else if (step instanceof Step.AlsoSet also) {
+            return alsoSet(also.option().to());
         } else if (step instanceof Step.NoRoom full) {
             return full.resource() == Resource.CPU ? ADD_REPLICAS : LARGER_NODES;
         } else if (step instanceof Step.DoesNotFit request) {
@@ -61,6 +65,10 @@ public final class FixWords {
             return revert.text();
         }
         return ((Step.SetStrategy) step).text();
+    }
+
+    public static String alsoSet(String option) {
+        return "With the new limit, also set " + option + ".";
     }
 
     /** @param limit the value and its container */

@@ -44,8 +44,8 @@ public final class GrowthWords {
     }
 
     /** The sentence on what twice the limit would bring. */
-    public static String delay(Trend trend, long limitBytes, String kill) {
-        return "At this rate, a higher limit only delays " + kill + ": by " + about(trend.secondsFor(limitBytes))
+    public static String delay(Trend trend, long limitBytes) {
+        return "At this rate, a higher limit only delays the kill: by " + about(trend.secondsFor(limitBytes))
                 + " if you double it.";
     }
 

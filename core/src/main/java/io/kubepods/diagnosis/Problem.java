@@ -109,6 +109,11 @@ public record Problem(
         return raise().isPresent() && step(Step.Change.class).isEmpty();
     }
 
+    /** The option of the runtime to set together with the {@link #raise}. */
+    public Optional<Edit> addedOption() {
+        return step(Step.AlsoSet.class).map(Step.AlsoSet::option);
+    }
+
     public boolean hasAction() {
         return step(Step.Action.class).isPresent();
     }
@@ -122,9 +127,14 @@ public record Problem(
         return replaceRaise(raise);
     }
 
+    /** Drops an option that was computed for another limit. With a lower one, a percentage would make the heap smaller. */
     Problem replaceRaise(Step... others) {
+        Optional<String> before = step(Raise.class).flatMap(Raise::ownLimit).map(Edit::to);
+        boolean keepsOption = others[0] instanceof Raise next
+                && (before.isEmpty() || before.equals(next.ownLimit().map(Edit::to)));
         return toBuilder()
                 .fix(steps.stream()
+                        .filter(each -> keepsOption || !(each instanceof Step.AlsoSet))
                         .flatMap(each -> each instanceof Raise ? Stream.of(others) : Stream.of(each))
                         .toList())
                 .build();

@@ -4,12 +4,16 @@ import io.kubepods.measure.needs.Resource;
 import java.util.List;
 
 /** One step of a fix. {@link FixWords} writes the sentences, and the plugin writes the commands. No code looks into a step's text. */
-public sealed interface Step permits Step.Advice, Step.Change, Step.NoRoom, Step.DoesNotFit, Step.Action, Raise {
+public sealed interface Step
+        permits Step.Advice, Step.Change, Step.AlsoSet, Step.NoRoom, Step.DoesNotFit, Step.Action, Raise {
     /** Something that only a person can do. */
     record Advice(String text) implements Step {}
 
     /** Sets fields of the pod's spec, or options of its runtime, to known values. */
     record Change(String text, List<Edit> edits) implements Step {}
+
+    /** Follows a {@link Raise}, and sets an option of the runtime that suits the new limit. */
+    record AlsoSet(Edit option) implements Step {}
 
     /** Takes the place of a {@link Raise} if the node cannot spare more. */
     record NoRoom(Resource resource) implements Step {}

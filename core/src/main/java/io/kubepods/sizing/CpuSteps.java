@@ -45,12 +45,17 @@ public final class CpuSteps {
         if (burstCores <= ONE_THREAD && limit < 1) {
             wanted = Math.min(1, wanted);
         }
-        double most = LARGEST_STEP * limit;
-        if (most > 1) {
-            most = Math.min(most, Math.floor(Math.min(LARGEST_ROUNDED_STEP * limit, 2 * limit + CORES_ABOVE_DOUBLE)));
-        }
+        double most = highestNext(limit);
         Basis basis = wanted > most ? Basis.step(Kind.THROTTLED) : new Basis(Kind.THROTTLED);
         return new Need(millis(Math.min(wanted, most)), basis, null);
+    }
+
+    /** The highest limit that one step can reach, in cores. */
+    public static double highestNext(double limit) {
+        double most = LARGEST_STEP * limit;
+        return most <= 1
+                ? most
+                : Math.min(most, Math.floor(Math.min(LARGEST_ROUNDED_STEP * limit, 2 * limit + CORES_ABOVE_DOUBLE)));
     }
 
     /** The next limit for a container that never catches up. Nothing shows how much of its work waits, but even one thread can use a core. */

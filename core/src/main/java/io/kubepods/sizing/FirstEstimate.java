@@ -23,7 +23,7 @@ public final class FirstEstimate {
 
     public static long of(Resource resource, long limit) {
         if (resource == Resource.CPU) {
-            return resource.roundLimit(CpuSteps.atLimit(limit));
+            return resource.roundUp(CpuSteps.atLimit(limit));
         }
         long step = Math.min(Math.max(limit, LEAST_MEMORY_STEP), Math.max(LARGEST_DOUBLED_MEMORY, limit / 2));
         return resource.roundLimit(limit + step);

@@ -15,6 +15,11 @@ public final class HeapSteps {
         return Math.min(heap.fittingLimit(), limit + Math.max(limit, 1L << 30));
     }
 
+    /** The share of a higher limit that leaves the usual room, but at least keeps the heap's size. */
+    public static long percent(Heap heap, long limit) {
+        return Math.max(100 * heap.fittingBytes(limit) / limit, (100 * heap.bytes() + limit - 1) / limit);
+    }
+
     /** Doubles a full heap, but returns at most {@link #largest}. */
     public static OptionalLong doubled(Heap heap, @Nullable Long limit, long besideBytes) {
         long doubled = heap.bytes() + Math.max(heap.bytes(), LEAST_STEP);

@@ -100,7 +100,7 @@ public final class PodSizer {
                 both = both.atLeast(limitNow, Kind.EXCLUSIVE_CPUS);
                 mostRequest -= mostRequest % Resource.CORE;
             }
-            both = fit(both, resource.roundLimit(both.amount()), limitNow, mostRequest);
+            both = fit(both, roundBoth(resource, both.amount(), limitNow), limitNow, mostRequest);
             return new Pair(setting(resource, false, requestNow, both), setting(resource, true, limitNow, both));
         }
         long gap = mustDiffer(now, resource) ? 1 : 0;
@@ -120,6 +120,11 @@ public final class PodSizer {
                     gap == 0 ? highest : Math.max(resource.roundDown(highest), Math.min(requestNow, highest)));
         }
         return new Pair(setting(resource, false, requestNow, request), setting(resource, true, limitNow, limit));
+    }
+
+    /** Rounds a limit that is also the request. A request reserves its CPUs, so it gets whole cores only if it has them now. */
+    private static long roundBoth(Resource resource, long amount, long now) {
+        return now % Resource.CORE == 0 ? resource.roundLimit(amount) : resource.roundUp(amount);
     }
 
     private static boolean isEqual(Resources resources, Resource resource) {
@@ -258,7 +263,9 @@ public final class PodSizer {
         if (requestNow != ABSENT && !isEqual(pod, resource)) {
             limit = limit.atLeast(request.amount() + (mustDiffer(pod, resource) ? 1 : 0), Kind.SUM_OF_REQUESTS);
         }
-        long rounded = resource.roundLimit(limit.amount());
+        long rounded = isEqual(pod, resource)
+                ? roundBoth(resource, limit.amount(), limitNow)
+                : resource.roundLimit(limit.amount());
         limit = fit(
                 limit,
                 rounded,

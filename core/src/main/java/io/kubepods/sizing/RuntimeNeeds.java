@@ -80,8 +80,7 @@ final class RuntimeNeeds {
     }
 
     /**
-     * Raises the limit after an OOM kill further, if it would still not hold the heap. Raises nothing for a heap that gets too large a share
-     * of the limit, because the fix is a lower share.
+     * Raises the limit after an OOM kill further, if it would still not hold the heap.
      *
      * @param atKill has the victim's command line, which the next instance may not have shown yet
      */
@@ -102,11 +101,8 @@ final class RuntimeNeeds {
         if (heap == null || !heap.isTooLargeFor(limitNow)) {
             return needs;
         }
-        if (heap.isPercentage()) {
-            Need none = Need.UNKNOWN.doubted(Kind.KILLED);
-            return needs.withRequest(MEMORY, none).withLimit(MEMORY, none);
-        }
-        long holding = heap.mayFollow(limitNow) ? 0 : HeapSteps.limit(heap, limitNow);
+
+        long holding = HeapSteps.limit(heap, limitNow);
         return needs.withLimit(MEMORY, limit.withAmount(Math.max(limit.amount(), holding)));
     }
 }

@@ -77,7 +77,13 @@ final class AlertFamilies {
                 .text("setting", each -> each.labels().setting())
                 .text("also", each -> each.labels().fix().also())
                 .text("to_old_limit", each -> each.labels().fix().toOldLimit())
-                .text("option", each -> each.labels().fix().option())
+                .text(
+                        "option",
+                        each -> raisesLimit(each) ? "" : each.labels().fix().option())
+                .text(
+                        "also_option",
+                        each -> raisesLimit(each) ? each.labels().fix().option() : "")
+                .text("exec_probe", each -> each.labels().fix().hasExecProbe() == null ? "" : "true")
                 .text("no_room", each -> each.labels().fix().hasNoRoom() ? "true" : "")
                 .text("recommended", each -> each.labels().recommended())
                 .text("leak", each -> each.labels().isLeak() ? "true" : "")
@@ -92,6 +98,11 @@ final class AlertFamilies {
     /** The rules keep only one limit of a workload. These pods can have many at once, so a second label keeps their alerts apart. */
     private static boolean isOfAnyBatchPod(OpenAlert alert) {
         return alert.labels().workload().name().equals(Owner.ANY_BATCH_POD);
+    }
+
+    /** Released rules print the label option instead of the limit, so an option that needs the new limit has another label. */
+    private static boolean raisesLimit(OpenAlert alert) {
+        return alert.labels().setting().startsWith("limits.");
     }
 
     private static boolean is(Alert kind, OpenAlert alert) {

@@ -66,6 +66,9 @@ record ProblemJson(
             if (step instanceof Raise raise) {
                 return new StepJson("raise", text, raise.edits(), RaiseJson.of(raise));
             }
+            if (step instanceof Step.AlsoSet also) { // as a "change", released plugins would set it without the limit
+                return new StepJson("option", text, List.of(also.option()), null);
+            }
             if (step instanceof Step.Change change) {
                 return new StepJson("change", text, change.edits(), null);
             }
@@ -75,6 +78,9 @@ record ProblemJson(
         List<Step> toSteps() {
             if (raise != null) {
                 return raise.toSteps(edits);
+            }
+            if (kind.equals("option") && edits.size() == 1) {
+                return List.of(new Step.AlsoSet(edits.get(0)));
             }
             return List.of(kind.equals("change") ? new Step.Change(text, edits) : new Step.Advice(text));
         }

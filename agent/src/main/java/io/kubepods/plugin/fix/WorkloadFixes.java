@@ -159,7 +159,8 @@ record WorkloadFixes(
                 : problem.toBuilder()
                         .then("The new limit has room for " + heap.to() + ".")
                         .build();
-        return DeployedFix.of(whole, FixCommands.forEdits(whole, heap, workload, stuckPod), workload);
+        return DeployedFix.of(
+                whole, FixCommands.forEdits(whole, problem.addedOption().orElse(heap), workload, stuckPod), workload);
     }
 
     /** A higher limit alone does not cure a full heap of a fixed size. */

@@ -71,7 +71,7 @@ final class Estimates {
                             problem.toBuilder().lacks(Problem.MEMORY).evidence("A full heap does not fit this limit."),
                             heap,
                             limit,
-                            limit)
+                            true)
                     .build();
         }
         Problem raised = problem.toBuilder()

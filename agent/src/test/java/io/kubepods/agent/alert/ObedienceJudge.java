@@ -1,6 +1,5 @@
 package io.kubepods.agent.alert;
 
-import static java.util.Objects.requireNonNullElse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
@@ -56,19 +55,20 @@ final class ObedienceJudge {
         user.nodes.forEach(this::checkEvents);
         boolean isSettled = user.now - user.changedAt > GRACE_SECONDS;
         for (Firing alert : alerts) {
-            String option = alert.label("option");
-            check(alert.value() > 0 != !option.isEmpty(), "an alert has a value or an option", alert);
-            check(alert.label("setting").equals(setting) || !option.isEmpty(), "it names the field", alert);
+            String option = alert.label("also_option");
+            check(alert.value() > 0 && alert.label("option").isEmpty(), "an alert leads with a value", alert);
+            check(alert.label("setting").equals(setting), "it names the field", alert);
             check(alert.label("leak").isEmpty(), "no program has a leak", alert);
             boolean isNews = isNews(alert);
             check(
-                    !isNews || !isSettled || wasShown(option.isEmpty() ? text(alert.value()) : option),
+                    !isNews || !isSettled || (wasShown(text(alert.value())) && (option.isEmpty() || wasShown(option))),
                     "a page has the alert's value",
                     List.of(alert, shownAt));
             if (!lastIds.contains(alert.id())) {
                 user.log.add(user.now + " s: fires " + alert);
                 check(!isCured() || !isNews, "a cured workload is not asked for more", alert);
-                // An older alert of another kind, or with an option, may still fire. The shipped routes leave out its
+                // An older alert of another kind, or about a CPU limit, may still fire. The shipped routes leave out
+                // its
                 // fix.
                 check(
                         !isSettled
@@ -88,7 +88,7 @@ final class ObedienceJudge {
     }
 
     private static boolean isReplacedBy(Firing older, Firing alert) {
-        return older.alert().equals(alert.alert()) && older.value() > 0;
+        return older.alert().equals(alert.alert()) && !older.isOfCpu();
     }
 
     private boolean wasShown(String value) {
@@ -102,8 +102,10 @@ final class ObedienceJudge {
         }
         List<Edit> edits =
                 page.problems().stream().flatMap(each -> each.edits().stream()).toList();
-        edits.stream().filter(Edit::isOption).forEach(each -> shownAt.put(each.to(), user.now));
-        if (edits.stream().anyMatch(each -> !each.isOption())) {
+        page.problems().stream()
+                .flatMap(each -> each.addedOption().stream())
+                .forEach(each -> shownAt.put(each.to(), user.now));
+        if (!edits.isEmpty()) {
             Set<String> values = PlacesOfValue.onPage(page, "main", setting);
             check(values.size() == 1, "a page has one value", values);
             shownAt.put(values.iterator().next(), user.now);
@@ -113,11 +115,9 @@ final class ObedienceJudge {
     private void checkEvents(AlertNode node) {
         List<PodEvent> all = node.agent.events;
         for (PodEvent event : all.subList(readEvents.getOrDefault(node, 0), all.size())) {
-            Matcher value = Pattern.compile("(?:Set|with) (\\S+=\\d+)|" + setting + " from \\w+ to (\\w+)")
-                    .matcher(event.message());
+            Matcher value = Pattern.compile(setting + " from \\w+ to (\\w+)").matcher(event.message());
             check(
-                    user.now - user.changedAt <= GRACE_SECONDS
-                            || (value.find() && wasShown(requireNonNullElse(value.group(1), value.group(2)))),
+                    user.now - user.changedAt <= GRACE_SECONDS || (value.find() && wasShown(value.group(1))),
                     "an Event has the page's value",
                     event);
         }

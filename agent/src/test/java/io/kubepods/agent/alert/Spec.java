@@ -25,9 +25,7 @@ record Spec(boolean isOfMemory, boolean startsGuaranteed, int request, int limit
 
     /** Makes every change that the alert names, and no other. */
     Spec changedBy(Firing alert) {
-        if (!alert.label("option").isEmpty()) {
-            return new Spec(isOfMemory, startsGuaranteed, request, limit, alert.label("option"));
-        }
+
         if (Double.isInfinite(alert.value()) || alert.value() <= limit) {
             return this;
         }
@@ -39,7 +37,8 @@ record Spec(boolean isOfMemory, boolean startsGuaranteed, int request, int limit
         } else if (alert.label("to_old_limit").equals(requestName)) {
             newRequest = limit;
         }
-        return new Spec(isOfMemory, startsGuaranteed, newRequest, value, option);
+        return new Spec(
+                isOfMemory, startsGuaranteed, newRequest, value, alert.fix().getOrDefault("also_option", option));
     }
 
     /** Returns all four values, in millicores and bytes. */
@@ -67,7 +66,7 @@ record Spec(boolean isOfMemory, boolean startsGuaranteed, int request, int limit
 
     /** The number in the option. */
     int optionValue() {
-        return Integer.parseInt(option.split("=", -1)[1]);
+        return (int) Double.parseDouble(option.split("=", -1)[1]);
     }
 
     void applyBeforeStart(TestPod pod) {

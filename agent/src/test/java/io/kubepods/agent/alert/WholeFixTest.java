@@ -1,10 +1,15 @@
 package io.kubepods.agent.alert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.TestPod;
+import io.kubepods.report.reporter.IncidentReporter;
+import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -21,7 +26,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WholeFixTest extends CrowdedScenario {
     private static final int MINUTE = 60;
     private static final List<String> OF_FIX = List.of(
-            "alert", "setting", "limit", "batch_limit", "request", "also", "to_old_limit", "option", "no_room", "leak");
+            "alert",
+            "setting",
+            "limit",
+            "batch_limit",
+            "request",
+            "also",
+            "to_old_limit",
+            "option",
+            "also_option",
+            "exec_probe",
+            "no_room",
+            "leak");
 
     private static String describe(Map<String, String> labels) {
         return OF_FIX.stream()
@@ -78,7 +94,7 @@ class WholeFixTest extends CrowdedScenario {
 
     @ParameterizedTest
     @CsvSource({
-        "-XX:MaxRAMPercentage=90, setting=-XX:MaxRAMPercentage limit=2Gi option=-XX:MaxRAMPercentage=75",
+        "-XX:MaxRAMPercentage=90, setting=limits.memory limit=2Gi also=requests.memory also_option=-XX:MaxRAMPercentage=75.0",
         "-XX:MaxRAMPercentage=50, setting=limits.memory limit=2Gi also=requests.memory leak=true"
     })
     void aHeapThatFillsItsLimitIsNoLeak(String option, String labels) throws IOException {
@@ -90,14 +106,85 @@ class WholeFixTest extends CrowdedScenario {
         node.repeat(1, MINUTE, api::oomKill);
 
         assertOpen("alert=oom " + labels);
-        assertEquals(labels.contains("leak"), node.explain("api-0").contains("Look for a leak"));
+        assertEquals(labels.contains("leak"), node.explain("api-0").contains("look for a leak if it is killed again"));
     }
 
     @Test
-    void tooManyThreadsNeedAnOption() throws IOException {
-        delayInBursts(api(600, 256).withVariable("GOMAXPROCS", "8").start(), 8);
+    void tooManyThreadsNeedTheLimitFirst() throws IOException {
+        delayInBursts(api(100, 256).withVariable("GOMAXPROCS", "16").start(), 16);
+        assertOpen("alert=throttled setting=limits.cpu limit=100m also_option=GOMAXPROCS=1");
+        assertExplains("api-0", "Fix Raise limits.cpu from 100m to 400m.");
+    }
 
-        assertOpen("alert=throttled setting=GOMAXPROCS limit=600m option=GOMAXPROCS=1");
+    @Test
+    void aHeapOfTheWholeLimitGetsTheSameFixEverywhere() throws IOException {
+        kill(api(200, 256)
+                .withVariable("JAVA_TOOL_OPTIONS", "-XX:MaxRAMPercentage=100")
+                .start());
+        assertOpen(
+                "alert=oom setting=limits.memory limit=256Mi to_old_limit=requests.memory also_option=-XX:MaxRAMPercentage=75.0");
+        NodeSampler sampler = node.agent.sampler();
+        String logLine = IncidentReporter.killLine(
+                sampler.terminations(all -> all.log().all().get(0)));
+        String advice =
+                Diagnosed.reports(sampler).advice().containers().get(0).notes().toString();
+        for (String text : List.of(
+                node.explain("api-0"), logLine, advice, node.agent.events.get(0).message())) {
+            assertTrue(
+                    text.matches(".*limits.memory (from 256Mi to|of) 512Mi.*also set -XX:MaxRAMPercentage=75.0.*"),
+                    text);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4Gi, no_room=true", "5Gi, to_old_limit=requests.memory"})
+    void thePercentageStaysIfTheLimitCannotRiseEnough(String nodeSize, String label) throws IOException {
+        node.setSize("8", nodeSize);
+        kill(api(200, 4_096)
+                .withVariable("JAVA_TOOL_OPTIONS", "-XX:MaxRAMPercentage=100")
+                .start());
+        assertOpen("alert=oom setting=limits.memory limit=4Gi " + label);
+        assertFalse(node.explain("api-0").contains("MaxRAMPercentage="));
+    }
+
+    @Test
+    void goAtALimitThatItsOptionFollowsGetsAHigherOne() throws IOException {
+        api(200, 256).withMemoryLimitIn("GOMEMLIMIT").start().use(254);
+        node.pass(16 * MINUTE);
+        assertExplains("api-0", "Fix Raise limits.memory from 256Mi to 512Mi");
+        assertEquals(List.of("512Mi"), labelOfEachAlert("recommended"));
+    }
+
+    private List<String> labelOfEachAlert(String name) {
+        return node.spans().stream()
+                .map(each -> each.labels().getOrDefault(name, ""))
+                .sorted()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"800, 800, 1600m", "50, 800, 2", "1000, 1000, 2"})
+    void aRequestIsNotRoundedUpToWholeCores(int request, int limit, String value) throws IOException {
+        TestPod api = api(limit, 256).withRequests(request, 256).start();
+        node.repeat(12 * MINUTE, 1, () -> api.main.addWork(4_000, 4));
+        assertEquals(List.of(value), labelOfEachAlert("recommended"));
+    }
+
+    @Test
+    void anExecProbeIsNamed() throws IOException {
+        delayInBursts(api(100, 256).start().withExecProbe(), 1);
+        assertOpen("alert=throttled setting=limits.cpu limit=100m exec_probe=true");
+    }
+
+    @Test
+    void aPodThatIsDownHasTheReasonOfItsStatus() throws IOException {
+        node.schedule("shop", "image-0").main.waitWith("ErrImagePull");
+        node.schedule("shop", "secret-0").main.waitWith("CreateContainerConfigError");
+        TestPod api = api(200, 256).start();
+        node.repeat(18, MINUTE, () -> api.restart(1, "Error"));
+        assertEquals(
+                List.of("CreateContainerConfigError", "Error (exit code 1)", "ImagePullBackOff"),
+                labelOfEachAlert("cause"));
     }
 
     @Test

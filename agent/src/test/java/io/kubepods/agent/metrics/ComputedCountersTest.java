@@ -1,6 +1,5 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.agent.support.TestPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
@@ -75,6 +74,4 @@ class ComputedCountersTest {
         }
         assertEquals(3, increases.of("kubepods_container_memory_page_faults_total"));
     }
-
-
 }

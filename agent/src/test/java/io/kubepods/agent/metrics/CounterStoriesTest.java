@@ -43,7 +43,9 @@ class CounterStoriesTest {
     private static final Set<String> NEED_THE_STATE = Set.of(
             "kubepods_container_oom_kills_total",
             "kubepods_pod_unattributed_oom_kills_total",
-            "container_oom_events_total", "kubepods_container_terminations_total", "kubepods_pod_evictions_total");
+            "container_oom_events_total",
+            "kubepods_container_terminations_total",
+            "kubepods_pod_evictions_total");
 
     private final long seed;
     private final Random random;
@@ -199,13 +201,16 @@ class CounterStoriesTest {
 
     private double trueIncrease(Sample series, double first, int seconds) {
         String pod = series.label("namespace").isEmpty() ? "" : series.label("pod");
-        if (series.name().matches(".*_(oom|memory_(local_)?events).*") || series.label("cause").equals("oom")) {
+        if (series.name().matches(".*_(oom|memory_(local_)?events).*")
+                || series.label("cause").equals("oom")) {
             return kills.getOrDefault(pod, 0) - first;
         }
         if (series.name().endsWith("_periods_total")) {
             return 10 * seconds;
         }
-        return series.name().matches(".*_(terminations|evictions)_total") ? terminations.getOrDefault(pod, 0) - first : seconds;
+        return series.name().matches(".*_(terminations|evictions)_total")
+                ? terminations.getOrDefault(pod, 0) - first
+                : seconds;
     }
 
     private static Set<String> countersNotSeenBy(Scraper scraper) {

@@ -8,7 +8,7 @@ import java.util.Map;
 /** Adds up the counters as Prometheus' increase() does, without its extrapolation. A fall is a reset, and a first sample adds nothing. */
 final class Increases {
     private final Map<Sample, Double> first = new HashMap<>();
-private final Map<Sample, Double> last = new HashMap<>();
+    private final Map<Sample, Double> last = new HashMap<>();
     private final Map<Sample, Double> bySeries = new HashMap<>();
 
     void add(List<Sample> scrape) {
@@ -16,7 +16,7 @@ private final Map<Sample, Double> last = new HashMap<>();
             if (sample.name().matches(".*_(total|count|sum|bucket)")) {
                 Sample series = new Sample(sample.name(), sample.labels(), 0);
                 first.putIfAbsent(series, sample.value());
-Double before = last.put(series, sample.value());
+                Double before = last.put(series, sample.value());
                 double rise = before == null ? 0 : sample.value() - before;
                 bySeries.merge(series, rise < 0 ? sample.value() : rise, Double::sum);
             }
@@ -35,5 +35,7 @@ Double before = last.put(series, sample.value());
         return bySeries;
     }
 
-double firstValue(Sample series) { return first.getOrDefault(series, 0.0); }
+    double firstValue(Sample series) {
+        return first.getOrDefault(series, 0.0);
+    }
 }

@@ -268,7 +268,7 @@ class ProfilesTest {
             node.removeMemoryTroubleAndDrift();
             Count usual = count(node, "without them");
             int killCounters = 2 * 110;
-assertTrue(usual.essential <= 1_500 + killCounters, usual::toString);
+            assertTrue(usual.essential <= 1_500 + killCounters, usual::toString);
             int alerts = 2 * 110; // one container of each pod has an alert, and a value to set
             assertEquals(1, byManual("full") / (usual.full - alerts), 0.05);
             assertEquals(1, byManual("lean") / (usual.lean - alerts), 0.05);
@@ -277,7 +277,8 @@ assertTrue(usual.essential <= 1_500 + killCounters, usual::toString);
             int delays = 110;
             assertTrue(troubled.alerts <= 4_600 + delays + alerts, troubled::toString);
             assertTrue(
-                    usual.lean <= 9_000 + killCounters + delays + alerts && usual.lean + usual.leanCadvisor < 13_500, usual::toString);
+                    usual.lean <= 9_000 + killCounters + delays + alerts && usual.lean + usual.leanCadvisor < 13_500,
+                    usual::toString);
         }
     }
 

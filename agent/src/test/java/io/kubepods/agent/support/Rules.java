@@ -23,7 +23,7 @@ public final class Rules {
 
     public static final Path PLAIN = FILE.resolveSibling("plain.rules.yaml");
 
-private Rules() {}
+    private Rules() {}
 
     /** The alerts by workload as the chart installs them with {@code prometheusRule.grafanaUrl}. deploy/checks/chart tests the chart's part. */
     public static String withDashboards(String grafanaUrl) throws IOException {

@@ -12,7 +12,7 @@ import java.time.Instant;
 /** A container of a {@link TestPod}: its cgroup, its spec and its status. */
 public final class TestContainer {
     public final String name;
-    boolean hasProbe;
+    String probe = "";
     boolean hasPort;
     int requestMillis = -1;
     int requestMebibytes;
@@ -248,7 +248,11 @@ public final class TestContainer {
     /** Ends this instance, and waits in CrashLoopBackOff until {@link #startAgain}. */
     public void backOff(int code, String reason) {
         stop(code, reason);
-        state = "waiting: {reason: CrashLoopBackOff}";
+        waitWith("CrashLoopBackOff");
+    }
+
+    public void waitWith(String reason) {
+        state = "waiting: {reason: " + reason + "}";
         pod.show();
     }
 
@@ -283,12 +287,7 @@ public final class TestContainer {
 
     String spec() {
         return "{name: %s, env: [%s], %s %s %s}"
-                .formatted(
-                        name,
-                        variables,
-                        hasProbe ? "livenessProbe: {}," : "",
-                        hasPort ? "ports: [{containerPort: 80}]," : "",
-                        resources());
+                .formatted(name, variables, probe, hasPort ? "ports: [{containerPort: 80}]," : "", resources());
     }
 
     String status() {

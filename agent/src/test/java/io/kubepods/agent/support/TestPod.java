@@ -60,6 +60,11 @@ public final class TestPod {
         return this;
     }
 
+    public TestPod withMemoryLimitIn(String variable) {
+        main.variables = "{name: " + variable + ", valueFrom: {resourceFieldRef: {resource: limits.memory}}}";
+        return this;
+    }
+
     /** Adds the container proxy, with limits of 100m and 60Mi. */
     TestPod withSidecar() {
         containers.add(new TestContainer(host, this, "proxy", 100, 60));
@@ -132,8 +137,13 @@ public final class TestPod {
         return show();
     }
 
+    public TestPod withExecProbe() {
+        main.probe = "livenessProbe: {exec: {command: [check]}},";
+        return show();
+    }
+
     public void addLivenessProbe() {
-        main.hasProbe = true;
+        main.probe = "livenessProbe: {},";
         show();
     }
 

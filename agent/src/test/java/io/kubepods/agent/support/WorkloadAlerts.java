@@ -22,7 +22,8 @@ public final class WorkloadAlerts {
     private static final int LONG_SECONDS = 30 * 60;
 
     /** The labels that say what to change, besides the limit. */
-    public static final List<String> OF_FIX = List.of("setting", "also", "to_old_limit", "option", "no_room", "leak");
+    public static final List<String> OF_FIX =
+            List.of("setting", "also", "to_old_limit", "option", "also_option", "no_room", "leak");
 
     /**
      * @param fix the labels of {@link #OF_FIX}
@@ -38,6 +39,10 @@ public final class WorkloadAlerts {
         /** Equal while it is the same alert. */
         public String id() {
             return alert + " " + limit + " " + fix;
+        }
+
+        public boolean isOfCpu() {
+            return label("setting").endsWith("cpu");
         }
 
         public String label(String name) {
@@ -88,12 +93,12 @@ public final class WorkloadAlerts {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** Joins the replicas and the limits, as max and topk do. */
+    /** Joins the replicas and the memory limits, as max and topk do. */
     private static Stream<Firing> highest(List<Sample> samples, UnaryOperator<String> name) {
         return samples.stream()
                 .map(each -> Firing.of(name.apply(each.label("alert")), each.labels(), value(each)))
                 .collect(Collectors.toMap(
-                        each -> List.of(each.alert, withoutAlso(each.fix)),
+                        each -> each.isOfCpu() ? each.id() : each.alert + withoutAlso(each.fix),
                         each -> each,
                         BinaryOperator.maxBy(Comparator.comparingDouble(Firing::value))))
                 .values()

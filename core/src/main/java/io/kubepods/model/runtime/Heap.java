@@ -35,15 +35,20 @@ public record Heap(long bytes, String option, boolean isFixed, long initialBytes
 
     /** Returns the option with this size, as its runtime accepts it. */
     public String optionFor(long otherBytes, long limitBytes) {
-        long value = isPercentage() ? 100 * otherBytes / limitBytes : otherBytes / MIB;
-        if (option.startsWith("DOTNET")) {
-            return option + "=0x"
-                    + Long.toHexString(isPercentage() ? value : otherBytes).toUpperCase(Locale.ROOT);
-        }
-        String maximum = option.equals(Option.MAX_HEAP.text())
-                ? option + value + "m"
-                : option + "=" + value + (isWholeRuntime() ? "MiB" : "");
+        long unit = option.startsWith("DOTNET") ? 1 : MIB;
+        String maximum = optionWith(isPercentage() ? 100 * otherBytes / limitBytes : otherBytes / unit);
         return initialBytes > otherBytes ? "-Xms" + otherBytes / MIB + "m " + maximum : maximum;
+    }
+
+    /** @param value in the option's own unit. Java 8 refuses a percentage without a decimal point (JDK-8219312) */
+    public String optionWith(long value) {
+        if (option.startsWith("DOTNET")) {
+            return option + "=0x" + Long.toHexString(value).toUpperCase(Locale.ROOT);
+        }
+        if (option.startsWith("-X")) {
+            return isPercentage() ? option + "=" + value + ".0" : option + value + "m";
+        }
+        return option + "=" + value + (isWholeRuntime() ? "MiB" : "");
     }
 
     /** True if a full heap leaves too little of this limit for the rest of the process. */

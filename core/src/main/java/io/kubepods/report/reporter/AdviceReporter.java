@@ -2,6 +2,7 @@ package io.kubepods.report.reporter;
 
 import io.kubepods.diagnosis.Diagnosis;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.NodeModel;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class AdviceReporter {
     private static final double MILLIS = 1e3;
 
-    private record Row(String namespace, String pod, Recommendation advice) {
+    private record Row(String namespace, String pod, Recommendation advice, List<Problem> problems) {
         String name() {
             return namespace + "/" + pod + "/" + advice.container();
         }
@@ -41,7 +42,8 @@ public final class AdviceReporter {
     public static AdviceReport report(NodeModel model, List<PodRecommendation> pods, NodeReport diagnosed) {
         Map<String, Row> rows = new HashMap<>();
         pods.stream()
-                .flatMap(pod -> pod.containers().stream().map(each -> new Row(pod.namespace(), pod.pod(), each)))
+                .flatMap(pod ->
+                        pod.containers().stream().map(each -> new Row(pod.namespace(), pod.pod(), each, List.of())))
                 .filter(each -> !each.advice.isOfShortRuns())
                 .forEach(row -> rows.put(row.name(), row));
         long unobserved = model.shownContainers().stream()
@@ -63,7 +65,13 @@ public final class AdviceReporter {
                                 container.container(),
                                 spec.container(container.container()).resources())
                         : row.advice;
-                rows.put(name, new Row(container.namespace(), container.pod(), advice.withProblems(lacking)));
+                rows.put(
+                        name,
+                        new Row(
+                                container.namespace(),
+                                container.pod(),
+                                advice.withProblems(lacking),
+                                container.problems()));
             }
         }
         List<Row> all = rows.values().stream()
@@ -118,7 +126,22 @@ public final class AdviceReporter {
                 advice.podSettings().stream()
                         .map(each -> setting(each.nameInPod(), each))
                         .toList(),
-                advice.notes().stream().map(AdviceSentences::of).toList());
+                Stream.concat(
+                                row.problems.stream().flatMap(AdviceReporter::optionNote),
+                                advice.notes().stream().map(AdviceSentences::of))
+                        .distinct()
+                        .toList());
+    }
+
+    /** Names the limit, because the plugin may choose another one. */
+    private static Stream<String> optionNote(Problem problem) {
+        return problem
+                .addedOption()
+                .flatMap(option -> problem.raise()
+                        .flatMap(Raise::ownLimit)
+                        .map(limit ->
+                                "With " + limit.field() + " of " + limit.to() + ", also set " + option.to() + "."))
+                .stream();
     }
 
     /** The recommended resources of one container, for its pod's page. */

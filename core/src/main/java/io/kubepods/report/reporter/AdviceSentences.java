@@ -41,7 +41,7 @@ public final class AdviceSentences {
                         + (amount == Value.ABSENT
                                 ? "Look again after the change"
                                 : "Its memory grows by " + QuantityText.measured(amount)
-                                        + " a minute, so this only delays the next kill");
+                                        + " a minute, so look for a leak if it is killed again");
             case FLOOR -> "a minimum, because less would save little";
             case WHOLE_HEAP -> "it holds the whole heap of " + QuantityText.measured(amount) + " and what is beside it";
             case ROOM_TO_COLLECT -> "twice its peak, because GOMEMLIMIT follows the limit";

@@ -127,7 +127,9 @@ public record AlertReporter(List<AlertStatus> all, Blames blames, Instant now) {
                 + count((long) status.value(), "waiting pod") + ". ";
         if (labels.culprit() == null) {
             boolean areLow = labels.cause().equals(Blame.Cause.LOW_REQUESTS.label());
-            return open + (areLow ? "Their requests are too low." : "The node is full.") + whyMuted(status);
+            return open
+                    + (areLow ? "Their requests are too low." : "The agent has no higher request to recommend.")
+                    + whyMuted(status);
         }
         String use = labels.namespace().isEmpty() ? new BlameWords(blame(status)).users(null) : "";
         return (open + "The cause is " + labels.culprit() + ". " + use).strip();

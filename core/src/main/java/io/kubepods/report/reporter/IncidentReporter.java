@@ -44,7 +44,11 @@ public final class IncidentReporter {
 
     /** Always starts with "OOM kill in", so that people can search logs for it. */
     public static String killLine(Termination kill) {
-        return subject(kill) + ": " + ProblemLine.of(EndProblems.problem(Termination.of(requireNonNull(kill.oom()))));
+        Problem ofKernel = EndProblems.problem(Termination.of(requireNonNull(kill.oom())));
+        return subject(kill) + ": "
+                + ProblemLine.of(ofKernel.toBuilder()
+                        .fix(EndProblems.problem(kill).steps())
+                        .build());
     }
 
     public static String subject(Termination kill) {

@@ -6,7 +6,6 @@ import static io.kubepods.dashboards.rules.Queries.SHORT;
 import static io.kubepods.dashboards.rules.Queries.highest;
 import static io.kubepods.dashboards.rules.Queries.is;
 import static io.kubepods.dashboards.rules.Queries.join;
-import static io.kubepods.dashboards.rules.Queries.lowest;
 import static io.kubepods.dashboards.rules.Queries.series;
 import static io.kubepods.dashboards.rules.Queries.toSet;
 import static io.kubepods.dashboards.rules.Queries.toSetOrZero;
@@ -27,7 +26,7 @@ final class AlertTable {
     private static final String PROBLEM_PAGE = "core/PROBLEMS.md#";
     private static final Set<Alert> WITH_CHECKLIST =
             Set.of(Alert.OOM, Alert.OOM_LOOP, Alert.THROTTLED, Alert.RESTARTS_WHILE_THROTTLED, Alert.CPU_CONTENTION);
-    private static final String WHICH_LIMIT = "{{ if match \"^spec\" $labels.setting }}the pod's{{ else }}a{{ end }}";
+    private static final String WHICH_LIMIT = "{{ if " + FixTemplate.IS_OF_POD + " }}the pod's{{ else }}a{{ end }}";
     private static final String IF_BATCH_PODS = "{{ if eq $labels.workload \"" + Owner.ANY_BATCH_POD + "\" }}";
     private static final String HOLD = ChartMark.HOLD.toString();
 
@@ -98,7 +97,8 @@ final class AlertTable {
 
     /** @param dropped the labels in which replicas may differ, besides the usual ones */
     private Rule withValue(Alert alert, Resource resource, String... dropped) {
-        return ofPod(alert, highest(toSetOrZero(resource, wanted(alert), HOLD), dropped));
+        String values = toSetOrZero(resource, wanted(alert), HOLD);
+        return ofPod(alert, resource == CPU ? join("max", values, dropped) : highest(values, dropped));
     }
 
     /**
@@ -138,8 +138,8 @@ final class AlertTable {
                                 "{{ if eq $labels.cause \"unknown\" }}The agent does not know which limit was hit.",
                                 "{{- else }}The kernel killed a process at " + atLimit + "{{ end }}",
                                 oneBatchPod(KILLS),
-                                FixTemplate.LEAK,
                                 fix.memory(Raise.When.NOW),
+                                FixTemplate.LEAK,
                                 explainEnded),
                 ofPod(Alert.OOM_LOOP, highest(toSetOrZero(MEMORY, wanted(Alert.OOM_LOOP), SHORT)))
                         .severity("critical")
@@ -147,8 +147,8 @@ final class AlertTable {
                         .description(
                                 "It was killed " + (byWorkload ? "at least three" : "{{ $value }}") + " times at "
                                         + atLimit,
-                                FixTemplate.LEAK,
                                 fix.memory(Raise.When.NOW),
+                                FixTemplate.LEAK,
                                 explainEnded));
     }
 
@@ -179,11 +179,14 @@ final class AlertTable {
                                 "{{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}",
                                 oneBatchPod(is(Alert.EVICTED)),
                                 explainEnded),
-                ofPod(Alert.POD_DOWN, highest(down, "problem"))
+                ofPod(Alert.POD_DOWN, join("max", down, "problem"))
                         .severity(byWorkload ? "warning" : "critical")
                         .summary(subject + " is down, or keeps failing.")
                         .description(
-                                byWorkload ? "Other replicas may still work." : "The problem is {{ $labels.problem }}.",
+                                "{{ with $labels.cause }}Its status showed {{ . }}. {{ end }}"
+                                        + (byWorkload
+                                                ? "Other replicas may still work."
+                                                : "The problem is {{ $labels.problem }}."),
                                 "{{- if eq $labels.setting \"requests.cpu\" }} It waited for CPUs that other work used, which probably made a probe fail.{{ end }}",
                                 fix.anyResource(),
                                 explainEnded),
@@ -233,7 +236,7 @@ final class AlertTable {
                 withValue(Alert.MEMORY_GROWS, MEMORY)
                         .summary("The memory of container {{ $labels.container }} of " + owner + " grows steadily.")
                         .description(
-                                "Look for a leak. A higher limit only delays the kill.",
+                                "It may have a leak.",
                                 withValueOfSeries(
                                         "min",
                                         Alert.MEMORY_GROWS,
@@ -259,7 +262,7 @@ final class AlertTable {
                 {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes uses much of the CPU time. Do not limit it, but find out why it is so busy.
                 {{- else if eq $labels.cause "system_service" }} This system service uses much of the CPU time. Unless pods depend on it, limit it.
                 {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they need. Raise their requests.cpu.
-                {{- else }} The node is full, so higher requests do not help. Add nodes, or run fewer pods.{{ end }}
+                {{- else }} Add nodes, or run fewer pods. If the node has CPU left to request, a higher requests.cpu may also help a waiting pod.{{ end }}
                 """.formatted(fix.forCulprit(CPU));
         String memoryAdvice = """
                 {{- if eq $labels.cause "workload" }} {{ $labels.culprit }} holds far more memory than it requests.
@@ -282,7 +285,7 @@ final class AlertTable {
         if (byWorkload) {
             String matchers = is(alert) + NOT_MUTED + HAS_OWN_NAMESPACE;
             String values = toSetOrZero(resource, matchers + ", workload!=\"\"", HOLD);
-            query = (resource == CPU ? lowest(values) : highest(values)) + "\nor "
+            query = (resource == CPU ? join("min", values) : highest(values)) + "\nor "
                     + series(matchers + ", workload=\"\"", HOLD);
             waiting = "{{ if $labels.workload }}Other pods wait.{{ else }}" + waiting + "{{ end }}";
             node = "{{ or $labels.node $labels.instance \"its nodes\" }}";

@@ -11,22 +11,27 @@ import io.kubepods.measure.needs.Resource;
  * is the label recommended.
  */
 record FixTemplate(boolean byWorkload) {
-    static final String LEAK =
-            "{{- if $labels.leak }} Its memory grows steadily, so look for a leak. A higher limit only gains time.{{ end }}";
+    static final String LEAK = "{{- if $labels.leak }} " + FixWords.MAY_LEAK + "{{ end }}";
+
+    /** In vmalert before 1.90, match fails on a missing label unless index reads it. */
+    static final String IS_OF_POD = "match \"^spec\" (index $labels \"setting\")";
+
+    private static final String ALSO_OPTION =
+            "{{ with $labels.also_option }} " + FixWords.alsoSet("{{ . }}") + "{{ end }}";
 
     private static final String AUTOSCALER =
             "If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.";
 
     private static final String IF_POD_LIMIT =
-            "{{- if match \"^spec\" $labels.setting }} The command shows if the containers' own limits must rise too.{{ end }}";
+            "{{- if " + IS_OF_POD + " }} The command shows if the containers' own limits must rise too.{{ end }}";
 
     String cpuLimit() {
-        return optionOrRaise(addReplicas(), Raise.When.NOW, "m") + """
-                .
+        return optionOrRaise(addReplicas(), Raise.When.NOW, "m")
+                + """
+                .%s
                 %s
-                {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. %s
-                The surest fix is to remove the limit, but a Guaranteed pod becomes Burstable if you remove or raise only the limit.
-                {{- else }} The surest fix is to remove the limit.{{ end }}{{ end }}""".formatted(IF_POD_LIMIT, AUTOSCALER);
+                {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. %s{{ end }}{{ end }}
+                {{- if $labels.exec_probe }} %s{{ end }}""".formatted(ALSO_OPTION, IF_POD_LIMIT, AUTOSCALER, FixWords.CHEAPER_PROBE);
     }
 
     String cpuRequest() {
@@ -39,9 +44,9 @@ record FixTemplate(boolean byWorkload) {
     String memory(Raise.When when) {
         return optionOrRaise("", when, "Mi") + """
 
-                {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.
+                {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.%s
                 %s
-                {{- else if $labels.no_room }} %s{{ end }}""".formatted(IF_POD_LIMIT, FixWords.LARGER_NODES);
+                {{- else if $labels.no_room }} %s{{ end }}""".formatted(ALSO_OPTION, IF_POD_LIMIT, FixWords.LARGER_NODES);
     }
 
     /** For a container that is down. It may lack either resource, and often ends too soon to get a value. */

@@ -18,6 +18,8 @@ final class NodeAlerts {
     }
 
     static Stream<Rule> ofNodes() {
+        String victims = "max by (namespace, pod) ("
+                + series(is(Alert.NODE_OOM_VICTIM) + ", cluster=%q, instance=%q", SHORT) + ")";
         String incidents = "Run: kubectl kubepods incidents -A --node " + NODE;
         return Stream.of(
                 ofNode(Alert.NODE_OOM)
@@ -25,7 +27,10 @@ final class NodeAlerts {
                         .summary("Node " + NODE + " killed processes of pods that were within their limits.")
                         .description(
                                 "All pods together, or the node itself, had no memory left ({{ $labels.cause }}).",
+                                "{{- range printf `topk(3, %s)` (index $labels \"cluster\") (index $labels \"instance\") | query }} It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}"
+                                        .formatted(victims),
                                 "{{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}",
+                                "Raise the pods' requests.memory to what they use.",
                                 incidents),
                 ofNode(Alert.NODE_NEAR_EVICTION)
                         .summary("The kubelet of " + NODE + " will soon evict pods, because memory is short.")

@@ -37,10 +37,10 @@ public final class Queries {
         return "last_over_time(kubepods_alert{" + matchers + "}[" + range + "])";
     }
 
-    /** The gauge with the value to set, in millicores or MiB. */
+    /** The gauge with the value to set, in millicores or MiB. In VictoriaMetrics, round would turn +Inf into NaN. */
     public static String toSet(Resource resource, String matchers, String range) {
         String query = resource == Resource.CPU
-                ? "round(1000 * last_over_time(kubepods_alert_recommended_cores{%s}[%s]))"
+                ? "floor(1000 * last_over_time(kubepods_alert_recommended_cores{%s}[%s]) + 0.5)"
                 : "ceil(last_over_time(kubepods_alert_recommended_bytes{%s}[%s]) / 2^20)";
         return query.formatted(matchers, range);
     }
@@ -65,19 +65,10 @@ public final class Queries {
 
     /**
      * Joins the replicas, and keeps only the alert about the newest limit or request. That one has the highest value. Otherwise a message about the new
-     * limit would also ask for the value that has just failed.
+     * limit would also ask for the value that has just failed. Only for memory: two CPU limits can get the same value, and topk may then keep the old one.
      */
     static String highest(String values, String... moreDropped) {
-        return onlyOne("topk", join("max", values, moreDropped));
-    }
-
-    /** Like {@link #highest}, for a limit that must fall. */
-    static String lowest(String values) {
-        return onlyOne("bottomk", join("min", values));
-    }
-
-    private static String onlyOne(String operator, String joined) {
-        return "%s without (limit, request, also) (1,\n%s)"
-                .formatted(operator, joined.indent(2).stripTrailing());
+        return "topk without (limit, request, also) (1,\n%s)"
+                .formatted(join("max", values, moreDropped).indent(2).stripTrailing());
     }
 }

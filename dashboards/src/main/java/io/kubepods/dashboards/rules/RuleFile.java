@@ -13,9 +13,9 @@ enum RuleFile {
             #   last_over_time  keeps a warning for 30 minutes, which bridges the gaps between replicas. The agent sets muted_by if no message is needed, as for a throttled Job.
             #                   A label exported_namespace means that the scrape has replaced the namespace, which KubepodsLabelsOverridden reports.
             #   or 0 *          An alert's value is the request or limit to set, in millicores or MiB. It is 0 if the fix has no number.
-            #                   The label setting names that field, also a second one with the same value, and option a runtime's option to set instead.
+            #                   The label setting names that field, and also a second one with the same value.
             #   max without     joins the replicas. It drops the labels of the pod, of the agent and of the node, and keeps your own.
-            #   topk            keeps only the limit or request with the highest value to set. After a raise that was not enough, that is usually the new one.
+            #   topk            keeps only the memory limit with the highest value to set. After a raise that was not enough, that is usually the new one.
             #                   Batch pods without an owner (workload="*") keep an alert for each limit, through their label batch_limit.
             #
             # If your scrape adds another label that differs between nodes, such as rack, drop it too. The chart has prometheusRule.nodeLabels for that:

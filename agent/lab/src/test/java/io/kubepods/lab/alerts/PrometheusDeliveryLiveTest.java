@@ -44,7 +44,7 @@ class PrometheusDeliveryLiveTest {
                 RunningPrometheus prometheus = new RunningPrometheus(
                         directory, config(agent) + (ruler.equals("prometheus") ? rules(file, alertmanager) : ""))) {
             if (ruler.equals("vmalert")) {
-                processes.add(vmalert(file, prometheus, alertmanager));
+                processes.add(alertmanager.startVmalert(directory, file, prometheus.url(), SECONDS));
             }
             prometheus.await("1", "kubepods_agent_build_info");
             prometheus.await("1", "count({job='kubepods-exporter'}) <= bool 20");
@@ -93,19 +93,5 @@ class PrometheusDeliveryLiveTest {
 
     private static String rules(Path file, RunningAlertmanager alertmanager) {
         return "rule_files: ['" + file + "']\n" + alertmanager.alerting();
-    }
-
-    /** Debian's package victoria-metrics has it. */
-    private Process vmalert(Path file, RunningPrometheus store, RunningAlertmanager alertmanager) throws IOException {
-        return new ProcessBuilder(
-                        "vmalert",
-                        "-rule=" + file,
-                        "-datasource.url=" + store.url(),
-                        "-notifier.url=" + alertmanager.url(),
-                        "-evaluationInterval=" + SECONDS + "s",
-                        "-httpListenAddr=127.0.0.1:0")
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("vmalert.log").toFile())
-                .start();
     }
 }

@@ -330,4 +330,42 @@ class PrometheusReceiversLiveTest {
                     List.of("other-0"), alertmanager.alerts("inhibited=false").findValuesAsString("pod"));
         }
     }
+
+    @ParameterizedTest(name = "route {index}")
+    @MethodSource("routes")
+    void anAlertWithAConstantSummaryIsListedByItsDescription(String route) throws Exception {
+        List<Map<String, String>> loops = Stream.of("web-0", "web-1")
+                .map(pod -> Map.of("alertname", "KubePodCrashLooping", "severity", "warning", "limit", pod))
+                .toList();
+        try (RunningAlertmanager alertmanager = alertmanager(route)) {
+            alertmanager.post(loops, List.of(), Duration.ofHours(1));
+            next(alertmanager);
+            alertmanager.post(List.of(), loops.subList(0, 1), Duration.ofHours(1));
+            assertEquals(
+                    List.of(
+                            "warning",
+                            "Partly resolved: KubePodCrashLooping of .",
+                            "Resolved: Fix web-0.",
+                            "Still firing: Fix web-1."),
+                    next(alertmanager));
+        }
+    }
+
+    @ParameterizedTest(name = "route {index}")
+    @MethodSource("routes")
+    void aLongListEndsWithTheNumberOfTheOthers(String route) throws Exception {
+        List<Map<String, String>> kills = IntStream.range(0, 40)
+                .mapToObj(i -> warning("Oom", "container", "istio-proxy", "workload", "web" + i))
+                .toList();
+        try (RunningAlertmanager alertmanager = alertmanager(route)) {
+            alertmanager.post(kills, List.of());
+            assertEquals(
+                    List.of("And 36 more in Alertmanager.", RUNBOOK),
+                    next(alertmanager).stream().skip(6).toList());
+            alertmanager.post(List.of(), kills);
+            assertEquals(
+                    List.of("And 35 more in Alertmanager."),
+                    next(alertmanager).stream().skip(7).toList());
+        }
+    }
 }

@@ -99,6 +99,20 @@ public final class RunningAlertmanager implements AutoCloseable {
         return "alerting: {alertmanagers: [{static_configs: [{targets: ['" + address + "']}]}]}\n";
     }
 
+    /** Starts a ruler that sends here. Debian's package victoria-metrics has it. */
+    public Process startVmalert(Path directory, Path rules, String storeUrl, int seconds) throws IOException {
+        return new ProcessBuilder(
+                        "vmalert",
+                        "-rule=" + rules,
+                        "-datasource.url=" + storeUrl,
+                        "-notifier.url=" + url(),
+                        "-evaluationInterval=" + seconds + "s",
+                        "-httpListenAddr=127.0.0.1:0")
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("vmalert.log").toFile())
+                .start();
+    }
+
     String url() {
         return "http://" + address;
     }

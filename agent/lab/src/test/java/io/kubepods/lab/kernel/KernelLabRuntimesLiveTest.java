@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.lab.Lab;
+import io.kubepods.model.runtime.Option;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,7 +43,7 @@ class KernelLabRuntimesLiveTest {
     @CsvSource(delimiter = '|', textBlock = """
             above-limit    | oom_killed     | grow to 2Gi, which exceeds the limit.*Raise limits.memory from 100Mi to 11\\d\\dMi
             direct-buffers | oom_killed     | At least 6[\\d.]+Mi of it were outside the heap
-            nine-tenths    | heap_too_large | grow to 460Mi.*with -XX:MaxRAMPercentage=75
+            nine-tenths    | heap_too_large | grow to 460Mi.*to 624Mi.*also set -XX:MaxRAMPercentage=75.0
             three-quarters |                |
             small-heap     |                |
             full-heap      | heap_full      | its heap is full
@@ -49,10 +52,10 @@ class KernelLabRuntimesLiveTest {
             launcher       | heap_too_large | grow to 2Gi
             launcher-fits  |                |
             node-24        | heap_too_large | --max-old-space-size lets the heap grow to 4Gi
-            by-node        | oom_killed     | reserved.*sized its heap by the node's memory.*Set -Xmx150m
-            default-heap   | heap_full      | 128Mi, a quarter of the memory limit.*Set -XX:MaxRAMPercentage=75
+            by-node        | oom_killed     | reserved.*sized its heap by the node's memory.*also set -Xmx300m
+            default-heap   | heap_full      | 128Mi, a quarter of the memory limit.*Set -XX:MaxRAMPercentage=75.0
             full-heap-8    | heap_full      | its heap is full
-            go-64          | throttled      | GOMAXPROCS lets Go run 64 threads.*Set GOMAXPROCS=1
+            go-64          | throttled      | GOMAXPROCS lets Go run 64 threads.*Raise (its )?limits.cpu.*also set GOMAXPROCS=1
             go-2           | throttled      | Raise (its )?limits.cpu
             """)
     void eachGetsItsVerdict(String pod, String id, String words) throws IOException {
@@ -86,6 +89,26 @@ class KernelLabRuntimesLiveTest {
     void noTextOfTheOptionsIsShownOrStored() throws IOException {
         assertTrue(lab.text("all.txt").contains("-Xmx"));
         assertFalse(lab.text("all.txt").contains("hunter2"));
+    }
+
+    @Test
+    void aKilledServerAnswersAllRequestsAfterItsFirstAlertIsObeyed() throws IOException {
+        assertTrue(lab.text("whole-limit.answers").lines().count() < 100);
+        assertEquals("ok\n".repeat(100), lab.text("obeyed.answers"), lab.text("alert.txt"));
+    }
+
+    /** The guest has one CPU, so no JVM there is asked for fewer threads. */
+    @Test
+    void java8StartsWithEachAdvisedOption() throws Exception {
+        Set<String> options = new TreeSet<>(Set.of(Option.ACTIVE_PROCESSORS.text() + "=2", "-XX:ParallelGCThreads=1"));
+        Pattern.compile("\"to\":\"(-X[^\"]*)")
+                .matcher(lab.text("all.txt"))
+                .results()
+                .forEach(each -> options.add(each.group(1)));
+        assertTrue(options.toString().contains("InitialRAMPercentage"), options::toString);
+        for (String each : options) {
+            Lab.check(new ProcessBuilder(("target/runtime-programs/java8/java " + each + " -version").split(" ", -1)));
+        }
     }
 
     private static JsonNode report(String pod) throws IOException {

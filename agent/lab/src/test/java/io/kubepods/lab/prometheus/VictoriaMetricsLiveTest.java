@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.agent.support.BenchmarkNode;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.RunningJar;
+import io.kubepods.lab.alerts.RunningAlertmanager;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -18,9 +19,13 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,35 +72,88 @@ class VictoriaMetricsLiveTest {
     private void assertThatAFirstOomCountsOnce(Process server) throws IOException {
         long now = System.currentTimeMillis();
         String sample = "kubepods_container_oom_last_timestamp_seconds{pod=\"%s\",cause=\"container_limit\"} %d %d\n";
-        URLConnection post = URI.create("http://127.0.0.1:" + port + "/api/v1/import/prometheus")
-                .toURL()
-                .openConnection();
-        post.setDoOutput(true);
-        post.getOutputStream()
-                .write((sample.formatted("new", now / 1_000 - 70, now - 60_000)
-                                + sample.formatted("old", now / 1_000 - 7_200, now - 60_000))
-                        .getBytes(UTF_8));
-        post.getInputStream().close();
+        store(sample.formatted("new", now / 1_000 - 70, now - 60_000)
+                + sample.formatted("old", now / 1_000 - 7_200, now - 60_000));
         await(server, "count(last_over_time(kubepods_container_oom_last_timestamp_seconds{pod=~'new|old'}[15m]))", 2);
         JsonNode firing = query(Rules.expanded("KubepodsOom")).at("/data/result");
         assertEquals(List.of("new"), firing.findValuesAsString("pod"));
         assertEquals("1", firing.at("/0/value/1").asString());
     }
 
-    private Process start(RunningJar jar, String flag) throws IOException {
-        // It does not log the port that it gets for 0.
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
+    @Test
+    void vmalertHandlesAnInfiniteValueAndMissingLabels() throws Exception {
+        Process server = start("");
+        Process ruler = null;
+        try (RunningAlertmanager alertmanager =
+                new RunningAlertmanager(directory, RunningAlertmanager.STACK, "0s", "1s", "4h")) {
+            await(server, "vector(1)", 1);
+            store("""
+        kubepods_alert{alert="oom",cause="inner_limit",%1$s} 1 %2$d
+        kubepods_alert_recommended_cores{alert="throttled",setting="limits.cpu",limit="6",%1$s} +Inf %2$d
+        kubepods_alert{alert="pod_down",%1$s} 1 %2$d
+        kubepods_alert{alert="reclaiming",problem="reclaiming",%1$s} 1 %2$d
+        kubepods_alert{alert="node_oom",cause="node",instance="n1"} 1 %2$d
+        kubepods_alert{alert="node_oom_victim",pod="web-0",instance="n1",%1$s} 1 %2$d
+        """.formatted(
+                            "namespace=\"shop\",workload_kind=\"Deployment\",workload=\"web\",container=\"main\"",
+                            System.currentTimeMillis() - 60_000));
+            await(server, "count(last_over_time({alert!=''}[5m]))", 6);
+            ruler = alertmanager.startVmalert(directory, Rules.WORKLOADS, "http://127.0.0.1:" + port, 1);
+            Map<String, String> missing = new HashMap<>(Map.of(
+                    "KubepodsOom",
+                    "at a memory limit (inner_limit). Run:",
+                    "KubepodsThrottledTooLong",
+                    "so add replicas",
+                    "KubepodsPodDown",
+                    "may still work. Run:",
+                    "KubepodsReclaiming",
+                    "at a limit. If",
+                    "KubepodsNodeOom",
+                    "It killed shop/web-0."));
+            while (!missing.isEmpty()) {
+                for (JsonNode alert : alertmanager.messages.take().path("alerts")) {
+                    String words = missing.remove(alert.at("/labels/alertname").asString());
+                    assertTrue(
+                            words == null
+                                    || alert.at("/annotations/description")
+                                            .asString()
+                                            .contains(words),
+                            alert::toString);
+                }
+            }
+        } finally {
+            Stream.of(server, ruler)
+                    .filter(Objects::nonNull)
+                    .forEach(each -> each.destroyForcibly().onExit().join());
         }
+    }
+
+    private void store(String samples) throws IOException {
+        URLConnection post = URI.create("http://127.0.0.1:" + port + "/api/v1/import/prometheus")
+                .toURL()
+                .openConnection();
+        post.setDoOutput(true);
+        post.getOutputStream().write(samples.getBytes(UTF_8));
+        post.getInputStream().close();
+    }
+
+    private Process start(RunningJar jar, String flag) throws IOException {
         Files.writeString(directory.resolve("scrape.yml"), """
                 global: {scrape_interval: 5s}
                 scrape_configs:
                 - {job_name: kubepods-exporter, honor_labels: true, static_configs: [{targets: ["127.0.0.1:%1$d"]}]}
                 - {job_name: kubelet, honor_labels: true, metrics_path: /metrics/cadvisor, static_configs: [{targets: ["127.0.0.1:%1$d"]}]}
                 """.formatted(jar.port()));
-        String command =
-                "victoria-metrics -storageDataPath=data -promscrape.config=scrape.yml -search.latencyOffset=1s -search.disableCache"
-                        + " -loggerLevel=WARN -httpListenAddr=127.0.0.1:" + port + " " + flag;
+        return start("-promscrape.config=scrape.yml " + flag);
+    }
+
+    private Process start(String flag) throws IOException {
+        // It does not log the port that it gets for 0.
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        String command = "victoria-metrics -storageDataPath=data -search.latencyOffset=1s -search.disableCache"
+                + " -loggerLevel=WARN -httpListenAddr=127.0.0.1:" + port + " " + flag;
         return new ProcessBuilder(command.strip().split(" ", -1))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

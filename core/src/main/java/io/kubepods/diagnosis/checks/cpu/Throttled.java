@@ -63,8 +63,9 @@ public final class Throttled implements Check {
         Problem.Builder problem = problem(delay, own, cpu).fix(Raise.limit(Resource.CPU));
         if (BusySidecar.isCapped(facts.spec(), facts.measured().container())) {
             problem.fix("Find out why this sidecar is so busy. With a higher limit, it may use up that of the pod.");
+        } else {
+            addRemedies(problem, facts, own);
         }
-        addRemedies(problem, facts, own);
         return Result.of(delay.withoutNeedlessFix(problem));
     }
 

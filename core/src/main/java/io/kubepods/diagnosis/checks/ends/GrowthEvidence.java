@@ -4,8 +4,6 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.duration;
 
 import io.kubepods.diagnosis.GrowthWords;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Termination;
@@ -43,26 +41,15 @@ final class GrowthEvidence {
                 };
     }
 
-    /** Replaces the fix if steady growth has filled the limit that was hit. */
-    static Problem.Builder suspectLeak(Problem.Builder problem, Termination end) {
-        OomIncident oom = end.oom();
-        Trend trend = leak(end);
-        if (oom == null || trend == null) {
-            return problem;
-        }
-        problem.fix("Look for a leak. " + GrowthWords.delay(trend, oom.limitBytes(), "the next kill"));
-        return oom.cause() == OomCause.CONTAINER_LIMIT ? problem.then(GrowthWords.GAIN_TIME) : problem;
-    }
-
-    /** Returns the steady growth that has filled the limit of an OOM kill; null if there was none. */
-    static @Nullable Trend leak(Termination end) {
+    /** True if steady growth has filled the limit of an OOM kill. */
+    static boolean mayLeak(Termination end) {
         OomIncident oom = end.oom();
         Trend trend =
                 end.containers().isEmpty() ? null : trend(end, end.containers().get(0));
         if (oom == null || trend == null || !Value.isNumber(oom.limitBytes())) {
-            return null;
+            return false;
         }
-        return 2 * trend.peakBytes() >= oom.limitBytes() && !Value.isNumber(oom.unattributedBytes()) ? trend : null;
+        return 2 * trend.peakBytes() >= oom.limitBytes() && !Value.isNumber(oom.unattributedBytes());
     }
 
     /** Returns null also if a jump at the end was larger than the steady growth. */

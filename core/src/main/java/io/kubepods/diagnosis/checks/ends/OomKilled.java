@@ -41,7 +41,7 @@ public final class OomKilled implements Check {
                                 + " kernel's counters decide, because the pod's status can miss an OOM kill, or claim one that did not happen."
                                 + " Look at the working set before the kill. A leak, or a cache without a bound, grows steadily after each start."
                                 + " Under a limit that is too low, the kill comes at the start or with a peak of load.",
-                        "Look for a leak. If there is none, raise the limit that was hit.",
+                        "Raise the limit that was hit. If it is killed again, look for a leak.",
                         OomEvidence.EXPLAINS)
                 .alerts(Trigger.at(Alert.OOM, 1), Trigger.at(Alert.OOM_LOOP, 3).spanning(SEPARATE_KILLS));
     }
@@ -53,15 +53,16 @@ public final class OomKilled implements Check {
             return Result.FINE;
         }
         OomIncident oom = end.oom();
-        Problem.Builder problem = oom == null ? ofStatus(end) : ofKernel(oom);
-        GrowthEvidence.suspectLeak(OomEvidence.add(problem, end), end);
+        Problem.Builder problem =
+                oom == null ? ofStatus(end) : ofKernel(oom, GrowthEvidence.mayLeak(end) ? FixWords.MAY_LEAK : AGAIN);
+        OomEvidence.add(problem, end);
         RuntimeEvidence.addToOomKill(problem, end);
         return Result.of(problem);
     }
 
     /** True if steady growth has filled the limit that was hit, and the runtime's settings do not explain that. */
     public static boolean suspectsLeak(Termination end) {
-        return GrowthEvidence.leak(end) != null && !RuntimeEvidence.hasFixForOomKill(end);
+        return GrowthEvidence.mayLeak(end) && !RuntimeEvidence.hasFixForOomKill(end);
     }
 
     private static Problem.Builder ofStatus(Termination end) {
@@ -74,15 +75,15 @@ public final class OomKilled implements Check {
                 .fix("Compare its memory with its limits.memory, and with the node's.");
     }
 
-    private static Problem.Builder ofKernel(OomIncident oom) {
+    private static Problem.Builder ofKernel(OomIncident oom, String ifAgain) {
         String limit = Value.isNumber(oom.limitBytes()) ? " of " + limit(oom.limitBytes()) : "";
 
         return switch (oom.cause()) {
             case CONTAINER_LIMIT ->
                 Problem.titled("OOM-killed at its memory limit" + limit)
                         .fix(raise(oom, Raise.When.NOW))
-                        .then(AGAIN);
-            case POD_LIMIT -> atPodLimit(oom, limit);
+                        .then(ifAgain);
+            case POD_LIMIT -> atPodLimit(oom, limit, ifAgain);
             case INNER_LIMIT ->
                 Problem.titled("OOM kill at a memory limit" + limit + " inside the container")
                         .evidence(
@@ -99,10 +100,10 @@ public final class OomKilled implements Check {
         };
     }
 
-    private static Problem.Builder atPodLimit(OomIncident oom, String limit) {
+    private static Problem.Builder atPodLimit(OomIncident oom, String limit, String ifAgain) {
         Problem.Builder problem = Problem.titled("OOM-killed at the pod's memory limit" + limit);
         if (!Value.isNumber(oom.unattributedBytes())) {
-            return problem.fix(raise(oom, Raise.When.NOW)).then(AGAIN);
+            return problem.fix(raise(oom, Raise.When.NOW)).then(ifAgain);
         }
         return problem.evidence(
                         bytes(oom.unattributedBytes()) + " of that are files of earlier containers in memory volumes.")

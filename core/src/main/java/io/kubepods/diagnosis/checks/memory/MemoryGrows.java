@@ -127,7 +127,7 @@ public final class MemoryGrows implements Check {
         Step search = new Step.Advice("Find out what grows. "
                 + (forecast.room().limit() == Forecast.Limit.NODE
                         ? "A limits.memory that fits the node protects the other pods."
-                        : GrowthWords.delay(forecast.trend(), forecast.room().limitBytes(), "the kill")));
+                        : GrowthWords.delay(forecast.trend(), forecast.room().limitBytes())));
         return forecast.room().limit() == Forecast.Limit.CONTAINER
                 ? List.of(search, GrowthWords.GAIN_TIME)
                 : List.of(search);

@@ -11,14 +11,12 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
-import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.ContainerExit;
-import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.MemoryBound;
 import io.kubepods.model.runtime.RuntimeSettings;
 import java.util.Objects;
@@ -76,7 +74,7 @@ public final class MemoryNearLimit implements Check {
         }
         return Result.of(problem.severity(severity(share, facts))
                 .evidence(parts(memory))
-                .fix(fix(facts, limit))
+                .fix(Raise.limit(Resource.MEMORY))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }
@@ -88,14 +86,6 @@ public final class MemoryNearLimit implements Check {
                         share
                                 + (Thresholds.DEFAULT.memory()
                                         - facts.thresholds().memory()));
-    }
-
-    private static Step fix(Facts facts, long limit) {
-        Heap heap = facts.measured().runtimeOrUnknown().heap();
-        return heap != null && heap.isWholeRuntime() && heap.mayFollow(limit) && heap.bytes() > heap.fittingBytes(limit)
-                ? new Step.Advice("Set " + heap.optionFor(heap.fittingBytes(limit), limit)
-                        + ". As long as that option follows the limit, the program may fill a higher one too.")
-                : Raise.limit(Resource.MEMORY);
     }
 
     private static boolean wasOomKilled(Facts facts) {

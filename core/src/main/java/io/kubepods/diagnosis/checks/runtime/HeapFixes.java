@@ -3,9 +3,11 @@ package io.kubepods.diagnosis.checks.runtime;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.runtime.Heap;
+import io.kubepods.sizing.FirstEstimate;
 import io.kubepods.sizing.HeapSteps;
 import java.util.List;
 import java.util.OptionalLong;
@@ -45,31 +47,24 @@ public final class HeapFixes {
         return problem.fix("Raise the heap" + edit.range() + ".", edit).then(more);
     }
 
-    /**
-     * Fixes a heap that is too large for its limit. The kernel cannot tell data from garbage, so a smaller heap is safe only if all memory in use fits
-     * into its old generation. GOMEMLIMIT is soft, and a higher limit does not help a heap that grows with it.
-     */
-    public static Problem.Builder fit(Problem.Builder problem, Heap heap, long limit, long usedBytes) {
-        long fitting = heap.fittingBytes(limit);
-        Edit edit = edit(heap, fitting, limit);
-        String lower = "Lower the heap with " + edit.to();
+    /** Raises a limit that is too low for its heap. The heap never gets smaller, because the kernel cannot tell data from garbage. */
+    public static Problem.Builder fit(Problem.Builder problem, Heap heap, long limit, boolean wasKilled) {
+        long next = Math.max(HeapSteps.limit(heap, limit), wasKilled ? FirstEstimate.of(Resource.MEMORY, limit) : 0);
+        problem.fix(raise(limit, next));
         if (heap.isPercentage()) {
-            return problem.fix(lower + ".", edit);
+            long percent = HeapSteps.percent(heap, next);
+            boolean mustFall = percent < 100 * heap.bytes() / limit;
+            return mustFall
+                    ? problem.then(new Step.AlsoSet(Edit.of(heap.option(), null, heap.optionWith(percent))))
+                    : problem;
         }
-        if (fitting >= heap.bytes()) {
-            return problem.fix(raise(limit, HeapSteps.limit(heap, limit)));
-        }
-        if (heap.mayFollow(limit)) {
-            return problem.fix(lower + ". A higher limit helps only if the option is not computed from it.", edit);
-        }
-        if (heap.isWholeRuntime() || usedBytes <= fitting * 2 / 3) {
-            return problem.fix(lower + ".", edit)
-                    .then(raise(limit, heap.fittingLimit()).when(Raise.When.IF_NEEDED));
-        }
-        return problem.fix(raise(limit, HeapSteps.limit(heap, limit))).then("A smaller heap may not hold its data.");
+        return heap.mayFollow(limit)
+                ? problem.then("If a script computes " + heap.option() + " from the limit, keep it at "
+                        + heap.optionFor(heap.bytes(), limit) + ".")
+                : problem;
     }
 
-    private static Raise raise(long limit, long next) {
+    static Raise raise(long limit, long next) {
         Edit edit = Edit.of(Resource.MEMORY.limitName, QuantityText.bytes(limit), QuantityText.bytes(next));
         return Raise.limit(Resource.MEMORY).with(List.of(edit), Raise.Source.ESTIMATE);
     }

@@ -36,7 +36,7 @@ public final class HeapFull implements Check {
     private static final long MOST_BESIDE_HEAP = 320 << 20;
 
     /** The program fills this much anyway. From the default of 1.6 %, JDK 25's serial collector can keep a young generation of 2 MiB. */
-    private static final String INITIAL_SIZE = "-XX:InitialRAMPercentage=25";
+    private static final String INITIAL_SIZE = "-XX:InitialRAMPercentage=25.0";
 
     @Override
     public Kind kind() {

@@ -7,19 +7,12 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.measure.node.Measurements;
-import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
-import java.time.Duration;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 public final class HeapTooLarge implements Check {
     static final String UNPROVEN =
             "The option is from the pod's spec. The agent has not seen whether the process got it.";
-
-    private static final Duration START = Duration.ofSeconds(30);
 
     @Override
     public Kind kind() {
@@ -28,7 +21,7 @@ public final class HeapTooLarge implements Check {
                         Scope.RUNNING_CONTAINER,
                         "The heap of a JVM, Node.js or .NET can grow above the memory limit, or too close to it. The limit must exceed a large heap by about 10 %, and a small heap by 17 % or more. Otherwise the container is OOM-killed before its heap is full. The problem is also reported if `GOMEMLIMIT` is above the limit."
                                 + " If a JVM seems to have sized its heap by the node's memory, the problem is reported as a suspicion.",
-                        "Raise `limits.memory`. Lower the heap's maximum only if the program's data still fits.")
+                        "Raise `limits.memory`. If the heap is a percentage of the limit, also set the percentage that the message names. The heap keeps at least its size.")
                 .with(Trait.MAY_BE_UNPROVEN);
     }
 
@@ -54,12 +47,8 @@ public final class HeapTooLarge implements Check {
                 .suspicion(runtime.isProven() ? null : UNPROVEN);
         return Result.of(
                 byNode == null
-                        ? HeapFixes.fit(
-                                problem,
-                                heap,
-                                limit,
-                                hasSettled(facts) ? used(facts.measured().memory(), limit) : limit)
-                        : IgnoredLimit.fix(problem, runtime, byNode, limit, ""));
+                        ? HeapFixes.fit(problem, heap, limit, false)
+                        : IgnoredLimit.fix(problem, runtime, limit));
     }
 
     private static Problem.Builder problem(boolean exceeds, long limit) {
@@ -74,23 +63,5 @@ public final class HeapTooLarge implements Check {
         return heap.bytes() >= limit
                 ? maximum + (heap.bytes() > limit ? ", which exceeds the limit." : ", which is the whole limit.")
                 : maximum + ". That leaves " + bytes(limit - heap.bytes()) + " for code, threads and buffers.";
-    }
-
-    /** A program that starts has not loaded its data yet, and neither may one that has been killed before. */
-    private static boolean hasSettled(Facts facts) {
-        Pod pod = facts.pod();
-        return pod == null
-                || pod.containers().values().stream()
-                        .filter(each -> each.current() && each.name().equals(facts.container()) && each.restarts() == 0)
-                        .flatMap(each -> Stream.ofNullable(each.startedAt()))
-                        .anyMatch(facts.time().minus(START)::isAfter);
-    }
-
-    /** ZGC keeps its heap in shared memory. */
-    private static long used(Measurements.Memory memory, long ifUnknown) {
-        Long anon = memory.anonBytes();
-        return anon == null
-                ? Objects.requireNonNullElse(memory.workingSetBytes(), ifUnknown)
-                : anon + Objects.requireNonNullElse(memory.shmemBytes(), 0L);
     }
 }

@@ -4,10 +4,12 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.Step;
+import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeFacts.NodeHeap;
-import java.util.Objects;
+import io.kubepods.sizing.FirstEstimate;
 
 /** The words for a JVM that may have sized its heap by the node's memory. */
 final class IgnoredLimit {
@@ -24,22 +26,14 @@ final class IgnoredLimit {
             return problem.evidence("If this is one, its heap may grow to " + size + ", and it needs -Xmx.");
         }
         problem.suspicion("The JVM has sized its heap by the node's memory, to " + size + ".");
-        return fix(
-                problem,
-                runtime,
-                byNode,
-                limit,
-                byNode.isLikely() ? "" : " If it is killed again, look outside the heap.");
+        return fix(problem, runtime, limit);
     }
 
-    /** In doubt, the heap must not be larger than it is if the JVM sees the limit. */
-    static Problem.Builder fix(
-            Problem.Builder problem, RuntimeFacts runtime, NodeHeap byNode, long limit, String more) {
+    /** -Xmx also holds if the JVM does not see the limit. It gets the whole old limit, so all data that has fitted still fits. */
+    static Problem.Builder fix(Problem.Builder problem, RuntimeFacts runtime, long limit) {
         Heap heap = runtime.heap();
-        long byDefault = byNode.isLikely() ? limit : Objects.requireNonNullElse(runtime.defaultHeapBytes(), limit);
-        Heap meant = heap == null ? Heap.ofJvm(byDefault, 0) : Heap.ofJvm(heap.bytes(), heap.initialBytes());
-        Edit edit = Edit.of(
-                meant.option(), null, meant.optionFor(Math.min(meant.bytes(), meant.fittingBytes(limit)), limit));
-        return problem.fix("Set " + edit.to() + ", which also holds if the JVM does not see the limit." + more, edit);
+        Heap fixed = Heap.ofJvm(limit, heap == null ? 0 : heap.initialBytes());
+        return problem.fix(HeapFixes.raise(limit, FirstEstimate.of(Resource.MEMORY, limit)))
+                .then(new Step.AlsoSet(Edit.of(fixed.option(), null, fixed.optionFor(limit, limit))));
     }
 }

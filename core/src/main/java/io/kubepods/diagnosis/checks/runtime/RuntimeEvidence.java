@@ -6,6 +6,7 @@ import static io.kubepods.diagnosis.HumanUnits.limit;
 import io.kubepods.diagnosis.Edit;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
+import io.kubepods.diagnosis.Step;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.log.OomKill;
@@ -17,6 +18,7 @@ import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.Option;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.ThreadUse;
+import io.kubepods.sizing.CpuSteps;
 import org.jspecify.annotations.Nullable;
 
 /** Adds what a runtime's settings say about an OOM kill or about throttling. */
@@ -50,16 +52,15 @@ public final class RuntimeEvidence {
         if (heap != null && heap.isTooLargeFor(oom.limitBytes())) {
             problem.evidence(HeapTooLarge.evidence(heap, oom.limitBytes()))
                     .evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN);
-            HeapFixes.fit(problem, heap, oom.limitBytes(), oom.limitBytes());
+            HeapFixes.fit(problem, heap, oom.limitBytes(), true);
         } else if (heap != null
                 && held > heap.bytes() + oom.limitBytes() / 10
                 && boundsVictim(runtime, heap, oom.victim())) {
             problem.evidence("At least " + bytes(held - heap.bytes()) + " of it were outside the heap, which "
                             + heap.option() + " limits to " + limit(heap.bytes()) + ".")
                     .evidence(runtime.isProven() ? "" : HeapTooLarge.UNPROVEN)
-                    .fix("Find out what takes memory outside the heap: " + suspects(runtime) + ".")
-                    .then(Raise.limit(Resource.MEMORY).when(Raise.When.IF_NEEDED))
-                    .then("Or lower " + heap.option() + ".");
+                    .fix(Raise.limit(Resource.MEMORY))
+                    .then("If it is killed again, look outside the heap: " + suspects(runtime) + ".");
         }
         RuntimeFacts.NodeHeap byNode = runtime.nodeHeap();
         if (byNode != null && Heap.ofJvm(byNode.bytes(), 0).isTooLargeFor(oom.limitBytes())) {
@@ -91,8 +92,7 @@ public final class RuntimeEvidence {
     }
 
     /** Many threads use up the quota early in each period, and then all of them wait. */
-    public static Problem.Builder addToThrottling(
-            Problem.Builder problem, Measurements measured, Measurements.Throttling quota) {
+    public static void addToThrottling(Problem.Builder problem, Measurements measured, Measurements.Throttling quota) {
         Double limit = quota.limitCores();
         RuntimeFacts runtime = measured.runtimeOrUnknown();
         RuntimeFacts.Parallelism set = runtime.parallelism();
@@ -101,7 +101,7 @@ public final class RuntimeEvidence {
         int fitting = limit == null ? 0 : (int) Math.ceil(limit);
         int most = Math.max(set == null ? 0 : set.threads(), workers);
         if (limit == null || most <= Math.max(FEW_THREADS, 2 * fitting)) {
-            return problem;
+            return;
         }
         boolean isSet = set != null && set.threads() > 2 * fitting;
         String option = set != null && isSet ? set.option() : Option.ACTIVE_PROCESSORS.text();
@@ -109,10 +109,11 @@ public final class RuntimeEvidence {
                 ? option + " lets " + (runtime.isJvm() ? "the JVM" : runtime.name()) + " run " + set.threads()
                 : "The JVM's garbage collector runs " + workers;
         boolean mayChangeCollector = runtime.choosesCollector() && option.equals(Option.ACTIVE_PROCESSORS.text());
-        int advised = mayChangeCollector ? Math.max(2, fitting) : fitting;
-        return problem.evidence(subject
-                        + " threads at once. That is too many for the limit: they use it up early in each period.")
-                .fix("Set " + option + "=" + advised + ".", Edit.of(option, null, option + "=" + advised))
-                .then(Raise.limit(Resource.CPU).when(Raise.When.IF_NOT_ENOUGH));
+        // Enough threads for any next limit, so that all replicas get the same option.
+        int advised = Math.max(mayChangeCollector ? 2 : 1, (int) Math.ceil(CpuSteps.highestNext(limit)));
+        problem.evidence(subject + " threads at once. They can use up the limit early in each period.");
+        if (advised < (set != null && isSet ? set.threads() : workers)) {
+            problem.then(new Step.AlsoSet(Edit.of(option, null, option + "=" + advised)));
+        }
     }
 }
