@@ -162,7 +162,7 @@ tests:
   - {alertname: KubepodsThrottledTooLong, eval_time: 31m}
 - interval: 1m
   input_series:
-  # The fullest node decides, and the newest limit.
+  # The fullest node decides. Each limit has its own alert.
   - {series: 'kubepods_alert{alert="node_cpu_contention", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Rollout", workload="encoder", instance="b"}', values: '40 stale'}
   - {series: 'kubepods_alert_recommended_cores{alert="node_cpu_contention", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Rollout", workload="encoder", instance="a", limit="10"}', values: '5 stale'}
   - {series: 'kubepods_alert_recommended_cores{alert="node_cpu_contention", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Rollout", workload="encoder", instance="c"}', values: '3.7 stale'}
@@ -175,6 +175,11 @@ tests:
       exp_annotations:
         summary: "media/encoder makes pods wait for the CPUs of its nodes."
         description: "Other pods wait. media/encoder uses far more CPU than it requests. If its work can wait, set limits.cpu to 2200m, and add the annotation kubepods-exporter/accept: throttled to the pod template. Keep its request, or set a small one if it has none. If it serves clients, read the runbook. Run: kubectl kubepods explain Rollout/encoder -n media"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+    - exp_labels: {alert: "node_cpu_contention", cause: "workload", limit: "10", culprit: "media/encoder", namespace: "media", workload_kind: "Rollout", workload: "encoder", severity: warning}
+      exp_annotations:
+        summary: "media/encoder makes pods wait for the CPUs of its nodes."
+        description: "Other pods wait. media/encoder uses far more CPU than it requests. If its work can wait, set limits.cpu to 5000m, and add the annotation kubepods-exporter/accept: throttled to the pod template. Keep its request, or set a small one if it has none. If it serves clients, read the runbook. Run: kubectl kubepods explain Rollout/encoder -n media"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
   - {alertname: KubepodsNodeCpuContention, eval_time: 31m}
 - interval: 1m
@@ -272,7 +277,7 @@ tests:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for a CPU limit of 600m. Each delay lasts up to about 0.25 s. Set GOMAXPROCS=1. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
-# A wait at the new request replaces the alert about the old one.
+# A wait at the new request gets an alert beside that about the old one.
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="cpu_contention", problem="cpu_contention", setting="requests.cpu", request="200m", namespace="shop", workload_kind="Deployment", workload="web", container="c", pod="a"}', values: '1 stale'}
@@ -287,6 +292,11 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web keeps waiting for the CPUs of its node."
         description: "Other work uses them, and the container's CPU request is 510m. A higher limit alone does not help. Raise requests.cpu to 800m. If it has a CPU limit, keep that above the request. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. Run: kubectl kubepods explain Deployment/web -n shop"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
+    - exp_labels: {alert: "cpu_contention", problem: "cpu_contention", setting: "requests.cpu", request: "200m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
+      exp_annotations:
+        summary: "Container c of Deployment shop/web keeps waiting for the CPUs of its node."
+        description: "Other work uses them, and the container's CPU request is 200m. A higher limit alone does not help. Raise requests.cpu to 510m. If it has a CPU limit, keep that above the request. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
 # A container that never runs for long has no value.
 - interval: 1m
@@ -365,13 +375,13 @@ tests:
   - {series: 'kubepods_alert_recommended_bytes{alert="oom_loop", problem="oom_killed", cause="container_limit", setting="limits.memory", limit="136Mi", pod="b", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '_x2 285212672 stale'}
   alert_rule_test:
   - {alertname: KubepodsOom, eval_time: 15m}
-# The fix of a Guaranteed pod has no second field once the node cannot spare more. It still replaces the old one.
+# The fix of a Guaranteed pod has no second field once the node cannot spare more. Both alerts fire.
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="2", also="requests.cpu", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '4 stale'}
   - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="4", pod="b", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '_x9 +Inf stale'}
   promql_expr_test:
-  - {expr: 'count by (limit) (ALERTS)', eval_time: 15m, exp_samples: [{labels: '{limit="4"}', value: 1}]}
+  - {expr: 'count by (limit) (ALERTS)', eval_time: 15m, exp_samples: [{labels: '{limit="2"}', value: 1}, {labels: '{limit="4"}', value: 1}]}
 
 # An option follows the memory limit.
 - interval: 1m

@@ -1,5 +1,6 @@
 package io.kubepods.agent.alert;
 
+import io.kubepods.PlainNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -180,6 +181,7 @@ class WholeFixTest extends CrowdedScenario {
     void aPodThatIsDownHasTheReasonOfItsStatus() throws IOException {
         node.schedule("shop", "image-0").main.waitWith("ErrImagePull");
         node.schedule("shop", "secret-0").main.waitWith("CreateContainerConfigError");
+Stream.of(1, 2).map(PlainNode::podPath).forEach(node.node::cgroup);
         TestPod api = api(200, 256).start();
         node.repeat(18, MINUTE, () -> api.restart(1, "Error"));
         assertEquals(

@@ -36,14 +36,14 @@ class OomCounterLiveTest {
         lab.runCluster();
     }
 
-    /** A pod that comes and goes while no agent runs is known only by its uid. */
+    /** A pod that comes and goes while no agent runs has no name, so its key is "". */
     private static Map<String, Long> killsInKernelLog() throws IOException {
         Map<String, Long> kills = new TreeMap<>();
         for (String line : lab.text("pods").lines().toList()) {
             String[] uidAndName = line.split(" ", -1);
             Pattern kill = Pattern.compile("oom-kill:.*task_memcg=.*" + uidAndName[0].replace('-', '_'));
             kills.put(
-                    uidAndName[line.contains("during-job") ? 0 : 1],
+                    line.contains("during-job") ? "" : uidAndName[1],
                     kill.matcher(lab.text("kernel")).results().count());
         }
         return kills;
@@ -57,7 +57,7 @@ class OomCounterLiveTest {
     }
 
     private static String pod(JsonNode result) {
-        return result.at("/metric/pod").asString("");
+        return result.path("metric").has("namespace") ? result.at("/metric/pod").asString("") : "";
     }
 
     private static Map<String, Long> byPod(String file) throws IOException {
