@@ -188,7 +188,7 @@ groups:
   - record: namespace_pod:kubepods_unattributed_oom_incidents:nonzero
     expr: kubepods_pod_unattributed_oom_incidents_total > 0
 
-# One sample in five minutes, for the dashboard of requests and limits. Containers are recorded only if they have a limit.
+# One sample in five minutes, for queries over days. Containers are recorded only if they have a limit.
 - name: kubepods-exporter.usage
   interval: 5m
   rules:

@@ -85,7 +85,7 @@ groups:
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
-        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
 
@@ -101,7 +101,7 @@ groups:
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
-        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
@@ -189,7 +189,6 @@ groups:
       summary: 'Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits.'
       description: >-
         All pods together, or the node itself, had no memory left ({{ $labels.cause }}).
-        {{- range printf `topk(3, max by (namespace, pod) (last_over_time(kubepods_alert{alert="node_oom_victim", cluster=%q, instance=%q}[5m])))` (index $labels "cluster") (index $labels "instance") | query }} It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}
         {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
         Raise the pods' requests.memory to what they use.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}

@@ -127,7 +127,7 @@ groups:
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
-        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
 
@@ -150,7 +150,7 @@ groups:
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
-        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong

@@ -408,7 +408,7 @@ tests:
     - exp_labels: {alert: "throttled", setting: "limits.cpu", limit: "100m", also_option: "GOMAXPROCS=1", exec_probe: "true", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
-        description: "Container c waits for a CPU limit of 100m. Raise limits.cpu to 400m. With the new limit, also set GOMAXPROCS=1. Its exec probe also uses this limit, so a cheaper or rarer probe may be enough. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "Container c waits for a CPU limit of 100m. Raise limits.cpu to 400m. With the new limit, also set GOMAXPROCS=1. Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 
 # A pod that is down has the reason of its status.

@@ -12,7 +12,7 @@ metrics:
   # full       all series
   # lean       those of the supplied dashboards and rules, about a third
   # alerts     those of the classic alerts
-  # essential  throttling, working set, OOM kills and problems, about ten series for each pod
+  # essential  throttling, working set, OOM kills and problems, fewer than ten series for each container
   # verdicts   only the open alerts and the agent's health. It needs prometheusRule.alerts=workloads or portable
   # Recommended: lean.
   # profile: full

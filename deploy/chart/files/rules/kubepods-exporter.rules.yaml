@@ -188,7 +188,7 @@ groups:
   - record: namespace_pod:kubepods_unattributed_oom_incidents:nonzero
     expr: kubepods_pod_unattributed_oom_incidents_total > 0
 
-# One sample in five minutes, for the dashboard of requests and limits. Containers are recorded only if they have a limit.
+# One sample in five minutes, for queries over days. Containers are recorded only if they have a limit.
 - name: kubepods-exporter.usage
   interval: 5m
   rules:
@@ -495,12 +495,12 @@ groups:
         {{- $scraped := printf `min_over_time(kubepods_container_memory_limit_bytes{%s}[20m]) and on (container) %s` $pod $ooms }}
         {{- $limits := printf `ceil(max by (container) (%s or on (container) %s or on (container) 0 * %s) / 2^20)` $hit $scraped $ooms }}
         {{- $need := printf `ceil(max by (container) (kubepods_container_memory_recommended_limit_bytes{%s}) / 2^20)` $pod }}
-        {{- $advice := printf `%s > %s unless on () %s` $need $limits $leak }}
+        {{- $advice := printf `%s > %s` $need $limits }}
         {{- range $limits | query | sortByLabel "container" }}{{ template "hit" . }}{{ end }}
         {{- range $advice | query | sortByLabel "container" }} The agent recommends {{ value . }}Mi for {{ label "container" . }}.{{ end }}
         {{- else if eq $labels.cause "pod_limit" }}
         {{- $limit := printf `ceil((max(%s) or max(min_over_time(kubepods_pod_memory_limit_bytes{%s}[20m]))) / 2^20)` $hit $pod }}
-        {{- $advice := printf `ceil(max(kubepods_pod_memory_recommended_limit_bytes{%s}) / 2^20) unless on () %s` $pod $leak }}
+        {{- $advice := printf `ceil(max(kubepods_pod_memory_recommended_limit_bytes{%s}) / 2^20)` $pod }}
         {{- range $limit | query }} The pod hit its memory limit of {{ value . }}Mi.{{ end }}
         {{- range $advice | query }} The agent recommends {{ value . }}Mi.{{ end }}
         {{- $step = "Raise spec.resources.limits.memory. If the pod has none, raise the containers' limits.memory." }}
@@ -511,7 +511,7 @@ groups:
         {{- else }}
         {{- $step = "The agent could not tell which limit was hit. Compare the pod's memory with its limits." }}
         {{- end }}
-        {{- if $leak | query }}{{ $step = "Its memory grows steadily, so look for a leak. A higher limit only delays the next kill." }}{{ end }}
+        {{- if $leak | query }}{{ $step = print $step " Its memory was still growing, so look for a leak if it is killed again." }}{{ end }}
         {{ $step }}
         Run: kubectl kubepods {{ if match "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$" $labels.pod }}incidents -A --node {{ or $labels.node $labels.instance }}
         {{- else }}explain {{ $labels.pod }} -n {{ $labels.namespace }}{{ end }}

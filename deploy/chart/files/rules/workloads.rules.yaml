@@ -32,7 +32,7 @@ groups:
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsOomLoop
     expr: |
@@ -56,7 +56,7 @@ groups:
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsPodEvicted
     expr: |
@@ -75,7 +75,7 @@ groups:
         {{- if eq $labels.workload "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert="evicted", cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels "cluster") $labels.namespace $labels.workload (index $labels "container") (index $labels "limit") | query }} One of the pods is {{ .Labels.pod }}.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsPodDown
     expr: |
@@ -99,7 +99,7 @@ groups:
         {{- if match "requests.cpu" (print $labels.setting $labels.also) }} If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsRestartsWhileThrottled
     expr: |
@@ -119,10 +119,10 @@ groups:
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
-        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsThrottledTooLong
     expr: |
@@ -143,11 +143,11 @@ groups:
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
-        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.{{ end }}
+        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsCpuContention
     expr: |
@@ -168,7 +168,7 @@ groups:
         If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsReclaiming
     expr: |
@@ -192,7 +192,7 @@ groups:
         If it reads more data than the node can cache, no limit may be enough. Then add the annotation kubepods-exporter/accept: reclaiming to the pod template.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsMemoryGrows
     expr: |
@@ -216,7 +216,7 @@ groups:
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsMemoryNearLimit
     expr: |
@@ -239,7 +239,7 @@ groups:
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsProblem
     expr: |
@@ -262,7 +262,7 @@ groups:
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsNodeOom
     expr: last_over_time(kubepods_alert{alert="node_oom"}[5m])
@@ -276,7 +276,7 @@ groups:
         Raise the pods' requests.memory to what they use.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
-      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsNodeNearEviction
     expr: last_over_time(kubepods_alert{alert="node_near_eviction"}[5m])
@@ -287,7 +287,7 @@ groups:
         Less than 3 % of the node's memory is left before it does.
         Run: kubectl kubepods top -A --node {{ or $labels.node $labels.instance }} --sort-by eviction
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeneareviction
-      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsOomInUnknownPod
     expr: last_over_time(kubepods_alert{alert="oom_in_unknown_pod"}[5m])
@@ -298,7 +298,7 @@ groups:
         The pod ended before the agent could read it, or the API server does not know it.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
-      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsAgentImpaired
     expr: last_over_time(kubepods_alert{alert="agent_impaired"}[5m])
@@ -394,7 +394,7 @@ groups:
         {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
-      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}&from=now-24h&to=now'
 
   - alert: KubepodsNodeMemoryStall
     expr: |
@@ -419,4 +419,4 @@ groups:
         {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall
-      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}'
+      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}&from=now-24h&to=now'

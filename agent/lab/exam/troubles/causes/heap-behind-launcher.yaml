@@ -2,7 +2,8 @@
 until: ready:true
 problem: heap_too_large
 within: 90
-facts: [2Gi, -Xmx768m]
+facts: [grow to 2Gi, from 1Gi to 2Gi]
+never: [Lower the heap]
 also: [cpu_contention]
 twin: {change: {Xmx2g: Xmx512m}, also: [cpu_contention]}
 cure: true

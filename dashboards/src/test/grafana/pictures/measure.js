@@ -76,6 +76,7 @@ export function firstScreen() {
       .filter(cells => cells.length > 0 && cells.every(isVisible))
       .map(cells => cells.map(cell => cell.textContent + (isCut(cell) ? '…' : '')).join(' | '));
     const texts = [...panel.querySelectorAll('[data-text]')].filter(isVisible).map(text => `${panel.dataset.panel}: ${text.textContent}`);
-    return [...rows, ...texts];
+    const legend = [...panel.querySelectorAll('li button')].filter(name => name.textContent && isVisible(name)).map(name => `${panel.dataset.panel}: ${name.textContent}`);
+    return [...rows, ...texts, ...legend];
   });
 }

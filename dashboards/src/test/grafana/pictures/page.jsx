@@ -33,6 +33,7 @@ window.draw = (dashboard, view) => {
 
 async function show(dashboard, view) {
   const prometheus = new Prometheus({ ...view, relabel: view.crowded ? crowded() : labels => labels });
+  await prometheus.loadHidden(dashboard.templating.list);
   const from = dateTime(1000 * view.from);
   const to = dateTime(1000 * view.to);
   const shared = { timeRange: { from, to, raw: { from, to } }, marks: await marks(dashboard, prometheus) };

@@ -21,6 +21,15 @@ export class Prometheus {
         : results[i].map(series => timeSeries(target, series, step)));
   }
 
+  /** Gives each hidden variable its value All: the results of its query, as a pattern. */
+  async loadHidden(variables) {
+    for (const { name, query, regex } of variables.filter(variable => variable.hide === 2)) {
+      const result = await this.query({ expr: query.query.match(/^query_result\((.+)\)\s*$/)[1], instant: true }, SCRAPE_SECONDS, labels => labels);
+      const lines = result.map(({ labels }) => Object.entries(labels).map(([label, value]) => `${label}="${value}"`).join());
+      this.view.variables[name] = `(${lines.map(line => line.match(regex.slice(1, -1))[1]).join('|')})`;
+    }
+  }
+
   /** Returns the times of an annotation whose values are times, in milliseconds. */
   async marks(annotation) {
     const result = await this.query(annotation.target, this.step(annotation.target.interval));
@@ -39,8 +48,8 @@ export class Prometheus {
     return rangeUtil.calculateInterval(range, MAX_POINTS, least).intervalMs / 1000;
   }
 
-  async query(target, step) {
-    const { from, to, relabel } = this.view;
+  async query(target, step, relabel = this.view.relabel) {
+    const { from, to } = this.view;
     const time = target.instant ? { time: to } : { start: from, end: to, step };
     const body = new URLSearchParams({ query: this.interpolate(target.expr, step), ...time });
     const response = await fetch(`/api/v1/${target.instant ? 'query' : 'query_range'}`, { method: 'POST', body });

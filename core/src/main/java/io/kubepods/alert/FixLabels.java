@@ -45,7 +45,7 @@ public record FixLabels(
                         ? first.to()
                         : valued.addedOption().map(Edit::to).orElse(""),
                 valued.steps().contains(new Step.NoRoom(Resource.MEMORY)),
-                hasExecProbe && setting.equals(Resource.CPU.limitName) ? true : null);
+                (hasExecProbe && setting.equals(Resource.CPU.limitName)) ? true : null);
     }
 
     static FixLabels ofCulprit(String setting, Resources now) {

@@ -9,7 +9,7 @@ import java.util.List;
 /** Writes the sentences of a fix. */
 public final class FixWords {
     public static final String CHEAPER_PROBE =
-            "Its exec probe also uses this limit, so a cheaper or rarer probe may be enough.";
+            "Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.";
 
     public static final String MAY_LEAK = "Its memory was still growing, so look for a leak if it is killed again.";
 

@@ -6,82 +6,11 @@ import static io.kubepods.dashboards.Graph.line;
 
 import io.kubepods.dashboards.Dashboard.Row;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** What is wrong with the agents, and what they cost. */
 final class AgentDashboard {
     /** Selects the JVMs of agents. */
-    private static final String OF_AGENTS = " and on (cluster, instance, job) kubepods_agent_build_info{@}";
-
-    /** @param condition has a result for each agent with this fault */
-    private record Fault(Words words, String condition) {
-        Fault(String id, String title, String fix, String condition) {
-            this(new Words(id, title, "", fix), condition);
-        }
-    }
-
-    /** The worst first. */
-    private static final List<Fault> FAULTS = List.of(
-            new Fault(
-                    "down",
-                    "Does not answer",
-                    "Look at its pod, and at the error on Prometheus' page of targets.",
-                    Problems.AGENTS_DOWN),
-            new Fault(
-                    "cgroups_hidden",
-                    "Cannot see the cgroups",
-                    "Mount the node's /sys/fs/cgroup.",
-                    "kubepods_agent_hidden{@, by=\"cgroup_namespace\"} == 1"),
-            new Fault(
-                    "no_kubelet",
-                    "Finds no kubelet cgroups",
-                    "If the node has pods, please report the output of find /sys/fs/cgroup -maxdepth 3 -type d.",
-                    "kubepods_agent_kubepods_trees{@} == 0"),
-            new Fault(
-                    "left_out",
-                    "Leaves out containers",
-                    "Raise the chart's value heap, and the memory limit with it.",
-                    "kubepods_agent_containers_left_out{@} > 0"),
-            new Fault(
-                    "no_api",
-                    "No API server",
-                    "New pods have no names. The row of errors shows the reason.",
-                    "kubepods_agent_pod_watch_up{@} == 0"),
-            new Fault(
-                    "failed_ticks",
-                    "Reads of the node fail",
-                    "This is a bug. Please report it with the agent's log.",
-                    "increase(kubepods_agent_tick_failures_total{@}[15m]) > 0"),
-            new Fault(
-                    "skipped_ticks",
-                    "Falls behind",
-                    "Raise its CPU limit, or remove it.",
-                    "rate(kubepods_agent_ticks_skipped_total{@}[15m]) > 0.01"),
-            new Fault(
-                    "not_diagnosed",
-                    "Exports no problems",
-                    "Upgrade it. Until then, its pods are missing from the tables of problems.",
-                    Problems.UNDIAGNOSED_NODES),
-            new Fault(
-                    "unknown_cgroups",
-                    "Unknown cgroups",
-                    "This version does not know their names. Please report them.",
-                    "kubepods_agent_cgroups_unknown{@} > 0"));
-
-    private static final Table ATTENTION = Table.of(
-                    "What is wrong with the agents",
-                    "Faults that make an agent's data wrong or incomplete. A node without an agent"
-                            + " is not listed: compare the number of agents with that of nodes.",
-                    Column.CLUSTER,
-                    Column.NODE,
-                    label("Problem", "problem", 200).mapped(Words.mapping(words(), "", Words::title)),
-                    Column.sentence("What to do", "fix")
-                            .mapped(Words.mapping(words(), "", Words::fix))
-                            .wrapped(),
-                    value("Priority", Unit.NUMBER, Problems.copy(faults(), "fix")))
-            .sorted(Table.Order.LOWEST_FIRST)
-            .size(24, 8)
-            .ifEmpty("No agent that answers has a known fault.");
+    private static final String OF_AGENTS = "\nand on (cluster, instance, job) kubepods_agent_build_info{@}";
 
     private static final Stat COUNT = Stat.of(
             "Agents",
@@ -93,14 +22,14 @@ final class AgentDashboard {
                     "Not answering",
                     Unit.COUNT,
                     "Agents that Prometheus fails to scrape. Their nodes are missing from all dashboards, so look at the logs of their pods.",
-                    "count(" + Problems.AGENTS_DOWN + ") or 0 * count(kubepods_agent_build_info{@})")
+                    "sum(up{@} == bool 0\nand on (@node, job) last_over_time(kubepods_agent_build_info{@}[$__range]))")
             .warnFrom(1);
 
     private static final Graph CPU = ofHighest(
             "CPU of an agent",
             Unit.MILLICORES,
             "It grows with the number of pods, with how fast they come and go, and with the number of scrapes.",
-            Counters.rate("process_cpu_seconds_total{@}") + OF_AGENTS);
+            "rate(process_cpu_seconds_total{@}[3m])" + OF_AGENTS);
 
     private static final Graph MEMORY = ofHighest(
             "JVM memory of an agent",
@@ -114,19 +43,17 @@ final class AgentDashboard {
             Unit.SECONDS,
             "Each agent reads the node once a second, which should take a few hundredths of a second. If it takes almost a"
                     + " second, give the agent more CPU or a longer --sample.interval.",
-            Counters.rate("kubepods_agent_scan_duration_seconds_sum{@}") + " / "
-                    + Counters.rate("kubepods_agent_scan_duration_seconds_count{@}"));
+            "rate(kubepods_agent_scan_duration_seconds_sum{@}[3m])\n/ rate(kubepods_agent_scan_duration_seconds_count{@}[3m])");
 
     private static final Graph COLLECTION = ofHighest(
             "Garbage collection",
             Unit.SHARE,
             "Share of time in which garbage collection paused the JVM. Above 1 % the heap is too small: raise the chart's"
                     + " value heap, and the memory limit with it.",
-            "sum by (@node) (" + Counters.rate("jvm_gc_pause_seconds_sum{@}") + OF_AGENTS + ")");
+            "sum by (@node) (rate(jvm_gc_pause_seconds_sum{@}[3m])" + OF_AGENTS + ")");
 
-    private static final Table AGENTS = Table.highest(
+    private static final Table AGENTS = Table.of(
             Rows.NODES,
-            "",
             "Agents, slowest first",
             "Without the kernel log, an agent cannot name the process that was OOM-killed: that needs `privileged: true`. To see"
                     + " the pods' processes, it needs hostPID. Containers that stay without a name belong to a pod that the API does not know. An agent at its limit of open"
@@ -138,24 +65,23 @@ final class AgentDashboard {
             value("PSI", Unit.NUMBER, "kubepods_agent_psi_up{@}").yesOrNo(),
             value("Without names", Unit.NUMBER, "kubepods_agent_cgroups_unnamed{@}"),
             value("Open files", Unit.NUMBER, "kubepods_agent_open_files{@}"),
-            value("Open files limit", Unit.NUMBER, "kubepods_agent_open_files_limit{@}"),
-            value("Running for", Unit.AGE, "process_uptime_seconds{@}" + OF_AGENTS));
+            value("Open files limit", Unit.NUMBER, "kubepods_agent_open_files_limit{@}"));
 
     private static final Graph NODE_ERRORS = errors(
             "Errors on the node",
             "Unreadable or malformed kernel files, lost records of the kernel log, and errors with the pods file or the state"
                     + " file. EACCES and EPERM mean missing permissions. The agent's log has the path of the first error of each kind.",
-            line("{{file}} {{errno}}", increase("file, errno", "read_errors")),
-            line("{{file}} malformed", increase("file", "malformed_files")),
-            line("lost from the kernel log", increase("", "kmsg_records_lost")),
-            line("pods file", increase("", "pods_file_errors")),
-            line("state file", increase("", "state_file_errors")));
+            line("{{file}} {{errno}}", rate("file, errno", "read_errors")),
+            line("{{file}} malformed", rate("file", "malformed_files")),
+            line("lost from the kernel log", rate("", "kmsg_records_lost")),
+            line("pods file", rate("", "pods_file_errors")),
+            line("state file", rate("", "state_file_errors")));
 
     private static final Graph API_ERRORS = errors(
             "Errors with the API server",
             "unauthorized, forbidden and token: check the ClusterRole and its binding. connection, silence and short_watch:"
                     + " check the network and the API server. throttled and server: the API server is overloaded.",
-            line("{{reason}}", increase("reason", "pod_watch_errors")));
+            line("{{reason}}", rate("reason", "pod_watch_errors")));
 
     private static final Table VERSIONS = Table.of(
                     "Agents by version",
@@ -191,7 +117,7 @@ final class AgentDashboard {
             "now-3h",
             List.of(Variable.CLUSTER, Variable.NODES),
             List.of(),
-            List.of(ATTENTION, CPU.size(10, 8), MEMORY.size(10, 8), COUNT.size(4, 4), DOWN.size(4, 4)),
+            List.of(AlertPanels.OF_AGENTS, CPU.size(9, 8), MEMORY.size(9, 8), COUNT.size(6, 4), DOWN.size(6, 4)),
             List.of(
                     Row.of("What they see, and how fast", AGENTS, TICKS, COLLECTION),
                     Row.of("Errors", NODE_ERRORS, API_ERRORS),
@@ -199,35 +125,21 @@ final class AgentDashboard {
 
     private AgentDashboard() {}
 
-    private static List<Words> words() {
-        return FAULTS.stream().map(Fault::words).toList();
-    }
-
-    private static String faults() {
-        return FAULTS.stream()
-                .map(fault -> Table.withLabel(
-                        (FAULTS.indexOf(fault) + 1) + " * group by (@node) (" + fault.condition + ")",
-                        "problem",
-                        fault.words.id()))
-                .collect(Collectors.joining(" or "));
-    }
-
     /** Hundreds of lines, one for each agent, could not be read. */
     private static Graph ofHighest(String title, Unit unit, String description, String ofEach) {
         return Graph.of(
-                title,
-                unit,
-                description + " Select a node to see only its agent.",
-                line("highest", "max(" + ofEach + ")"));
+                        title,
+                        unit,
+                        description + " Select a node to see only its agent.",
+                        line("highest", "max(" + ofEach + ")"))
+                .ifEmpty(EmptyText.LEAN);
     }
 
     private static Graph errors(String title, String description, Graph.Line... lines) {
-        return Graph.of(title, Unit.COUNT, description, lines)
-                .as(Graph.Shape.BARS)
-                .ifEmpty("No errors in this time range.");
+        return Graph.of(title, Unit.PER_SECOND, description, lines).ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
     }
 
-    private static String increase(String labels, String counter) {
-        return "sum by (" + labels + ") " + Counters.riseInBar("kubepods_agent_" + counter + "_total{@}") + " > 0";
+    private static String rate(String labels, String counter) {
+        return "sum by (" + labels + ") (rate(kubepods_agent_" + counter + "_total{@}[5m])) > 0";
     }
 }

@@ -4,6 +4,8 @@ import static io.kubepods.dashboards.GrafanaJson.object;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,11 +45,6 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
         return new Column(title, label, null, object("custom.width", pixels, "noValue", NONE));
     }
 
-    /** A label that takes the rest of the table's width. */
-    static Column sentence(String title, String label) {
-        return new Column(title, label, null, object("custom.minWidth", 180, "noValue", NONE));
-    }
-
     static Column value(String title, Unit unit, String expression) {
         Object width = Math.max(105, 9 * title.length() + 20);
         Map<String, Object> field = object("custom.width", width, "custom.align", "right", "noValue", NONE);
@@ -68,16 +65,24 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
     }
 
     /** A mapping that replaces text. */
-    static Object replace(String pattern, String text) {
+    private static Object replace(String pattern, String text) {
         return object("type", "regex", "options", object("pattern", pattern, "result", object("text", text)));
+    }
+
+    /** The names of these labels, separated by commas. */
+    static String sources(Column... labels) {
+        return Stream.of(labels).map(Column::source).collect(Collectors.joining(", "));
+    }
+
+    /** Lets it share the rest of the table's width with other such columns. */
+    Column growingFrom(int pixels) {
+        Column growing = with("custom.minWidth", pixels);
+        growing.field.remove("custom.width");
+        return growing;
     }
 
     boolean isHidden() {
         return field.isEmpty();
-    }
-
-    boolean isWrapped() {
-        return field.containsKey("custom.wrapText");
     }
 
     boolean isValue() {
@@ -96,11 +101,6 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
         return new Column(title, rows.each(source), unit, field);
     }
 
-    /** @param mappings the first one that fits a value decides */
-    Column mapped(Object... mappings) {
-        return with("mappings", List.of(mappings));
-    }
-
     Column link(String name, String url) {
         return with("links", List.of(object("title", name, "url", url)));
     }
@@ -108,19 +108,10 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
     Column yesOrNo() {
         Object yes = object("text", "yes");
         Object no = object("text", "no");
-        return mapped(object("type", "value", "options", object("true", yes, "1", yes, "false", no, "0", no)));
+        return with("mappings", List.of(object("type", "value", "options", object("1", yes, "0", no))));
     }
 
-    /**
-     * Grafana 11.1 to 12.1 read the first wrapText, and later versions the second. Without dynamicHeight, a row is only as high as its text
-     * would be before the mappings.
-     */
-    Column wrapped() {
-        return with("custom.cellOptions", object("type", "auto", "wrapText", true, "dynamicHeight", true))
-                .with("custom.wrapText", true);
-    }
-
-    Column with(String setting, Object value) {
+    private Column with(String setting, Object value) {
         Map<String, Object> changed = object();
         changed.putAll(field);
         changed.put(setting, value);

@@ -84,10 +84,12 @@ public record Dashboard(
         boolean isOfPods = metric.startsWith("kubepods_container_")
                 || metric.startsWith("kubepods_pod_")
                 || metric.startsWith("kubepods_alert")
+                || metric.equals("ALERTS")
+                || metric.equals("kubepods_ooms_total")
                 || metric.startsWith("namespace")
                 || metric.startsWith("workload");
         Stream<Variable> chosen = variables.stream()
-                .filter(variable -> !variable.equals(Variable.WORKLOADS))
+                .filter(variable -> !variable.equals(Variable.WORKLOADS) && !variable.isHidden())
                 .filter(variable -> isOfPods || !variable.isOfPods());
         return chosen.map(Variable::matcher).collect(Collectors.joining(", "));
     }

@@ -38,7 +38,7 @@ public final class GrafanaJson {
         json.put("refresh", dashboard.refresh());
         json.put("time", object("from", dashboard.from(), "to", "now"));
         json.put("links", Dashboard.all().stream().map(GrafanaJson::link).toList());
-        json.put("templating", object("list", variables(dashboard.variables())));
+        json.put("templating", object("list", variables(dashboard)));
         json.put(
                 "annotations",
                 object(
@@ -73,20 +73,24 @@ public final class GrafanaJson {
         return json;
     }
 
-    private static List<Object> variables(List<Variable> variables) {
+    private static List<Object> variables(Dashboard dashboard) {
         List<Object> list = new ArrayList<>();
         list.add(dataSource());
-        for (Variable variable : variables) {
+        for (Variable variable : dashboard.variables()) {
             Map<String, Object> json = object("name", variable.name(), "label", variable.title(), "type", "query");
             json.put("datasource", DATASOURCE);
-            json.put("query", object("query", variable.query(), "refId", variable.name()));
+            json.put("query", object("query", dashboard.expand(variable.query()), "refId", variable.name()));
             json.put("regex", variable.regex());
-            json.put("refresh", 2); // when the time range changes, so that deleted pods can be selected
+            json.put("refresh", 2); // when the time range changes, which includes each refresh of a relative range
             json.put("sort", 1);
+            json.put("hide", variable.isHidden() ? 2 : 0);
+            json.put("skipUrlSync", variable.isHidden());
             json.put("multi", variable.several());
             json.put("includeAll", variable.all());
             if (variable.allIsAnything()) {
                 json.put("allValue", ".*");
+            }
+            if (variable.all()) {
                 json.put("current", object("text", "All", "value", "$__all"));
             }
             list.add(json);

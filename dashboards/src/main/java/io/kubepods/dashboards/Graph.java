@@ -11,7 +11,7 @@ record Graph(String title, String description, Size size, Shape shape, Unit unit
         implements Panel {
     enum Shape {
         LINES,
-        STACK,
+
         /** Counts of events between two points. */
         BARS
     }
@@ -20,15 +20,13 @@ record Graph(String title, String description, Size size, Shape shape, Unit unit
     enum Role {
         VALUE,
         LIMIT,
-        REQUEST,
-        /** An area with its own axis, from 0 to 100 %. */
-        SHARE_BEHIND
+        REQUEST
     }
 
     record Line(String legend, String expression, Role role) {}
 
     static Graph of(String title, Unit unit, String description, Line... lines) {
-        return new Graph(title, description, new Size(12, 8), Shape.LINES, unit, "No data", List.of(lines));
+        return new Graph(title, description, new Size(12, 8), Shape.LINES, unit, EmptyText.ESSENTIAL, List.of(lines));
     }
 
     static Line line(String legend, String expression) {
@@ -41,10 +39,6 @@ record Graph(String title, String description, Size size, Shape shape, Unit unit
 
     static Line request(String legend, String expression) {
         return new Line(legend, expression, Role.REQUEST);
-    }
-
-    static Line shareBehind(String legend, String expression) {
-        return new Line(legend, expression, Role.SHARE_BEHIND);
     }
 
     Graph size(int width, int height) {
@@ -69,8 +63,7 @@ record Graph(String title, String description, Size size, Shape shape, Unit unit
     @Override
     public List<Query> targets() {
         return lines.stream()
-                .map(line -> new Query(
-                        line.legend, line.role == Role.SHARE_BEHIND ? line.expression : unit.convert(line.expression)))
+                .map(line -> new Query(line.legend, unit.convert(line.expression)))
                 .toList();
     }
 
@@ -103,10 +96,7 @@ record Graph(String title, String description, Size size, Shape shape, Unit unit
         if (shape != Shape.BARS) {
             defaults.remove("decimals"); // the steps of an axis may be smaller
         }
-        // Bars count failures, and Grafana's palette begins with green.
-        Object color =
-                shape == Shape.BARS ? object("mode", "shades", "fixedColor", "red") : object("mode", "palette-classic");
-        defaults.putAll(object("min", 0, "noValue", empty, "color", color));
+        defaults.putAll(object("min", 0, "noValue", empty, "color", object("mode", "palette-classic")));
         defaults.put("custom", custom);
         return defaults;
     }
@@ -127,12 +117,6 @@ record Graph(String title, String description, Size size, Shape shape, Unit unit
             case VALUE -> object();
             case LIMIT -> dashed("red", 10);
             case REQUEST -> dashed("gray", 4);
-            case SHARE_BEHIND -> {
-                Map<String, Object> area = Unit.SHARE.settings();
-                area.putAll(object("max", 1, "color", fixed("orange"), "custom.axisPlacement", "right"));
-                area.putAll(object("custom.lineWidth", 0, "custom.fillOpacity", 20));
-                yield area;
-            }
         };
     }
 

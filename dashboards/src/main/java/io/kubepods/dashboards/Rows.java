@@ -16,9 +16,7 @@ enum Rows {
     PODS("@pod"),
     NODES("@node"),
     WORKLOADS("@workload"),
-    WORKLOAD_CONTAINERS("@workload, container"),
-    /** On the dashboard of a pod, which needs no column for its name. */
-    OWN_CONTAINERS("@node, container");
+    WORKLOAD_CONTAINERS("@workload, container");
 
     private final String labels;
 
@@ -33,17 +31,11 @@ enum Rows {
             case NODES -> List.of(CLUSTER, NODE);
             case WORKLOADS -> List.of(CLUSTER, NAMESPACE, KIND, WORKLOAD);
             case WORKLOAD_CONTAINERS -> List.of(CLUSTER, NAMESPACE, KIND, WORKLOAD, CONTAINER);
-            case OWN_CONTAINERS -> List.of(CLUSTER, NODE, CONTAINER);
         };
     }
 
     /** One value for each subject. Other labels are dropped, so that all columns have the same rows. */
     String each(String expression) {
-        return "max by (" + labels + ") (" + expression + ")";
-    }
-
-    /** The values of the subjects that the other expression has too. */
-    String only(String expression, String of) {
-        return "(" + expression + ") and on (" + labels + ") " + of;
+        return "max by (" + labels + ") (\n" + expression + ")";
     }
 }

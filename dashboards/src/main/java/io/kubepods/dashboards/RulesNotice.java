@@ -5,7 +5,7 @@ import static io.kubepods.dashboards.GrafanaJson.object;
 /** Stands beside panels that read recorded series. Without it, missing rules would look like a cluster without problems. */
 final class RulesNotice {
     /** A series that the rules of earlier versions lack. */
-    static final String RECORDED = "namespace:kubepods_memory_working_set_bytes:sum{cluster=~\"$cluster\"}";
+    private static final String RECORDED = "namespace:kubepods_memory_working_set_bytes:sum{cluster=~\"$cluster\"}";
 
     private RulesNotice() {}
 
@@ -17,16 +17,11 @@ final class RulesNotice {
                         needs
                                 + " The chart installs them with `prometheusRule.enabled=true`. [The manual](https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#recorded-series)"
                                 + " says how to compute their history.",
-                        "group(%1$s) + group(last_over_time(%1$s[1h] offset $__range)) or group(%1$s) or vector(0)"
+                        "group(%1$s) + group(last_over_time(%1$s[1h] offset $__range))\nor group(%1$s) or vector(0)"
                                 .formatted(RECORDED))
                 .texts(object(
-                        "0", text("red", "Missing or old. See the description"),
-                        "1", text("orange", "Younger than the time range"),
-                        "2", text("text", "Installed")))
-                .size(8, 3);
-    }
-
-    private static Object text(String color, String text) {
-        return object("text", text, "color", color);
+                        "0", Stat.text("red", "Missing or old. See the description"),
+                        "1", Stat.text("orange", "Younger than the time range"),
+                        "2", Stat.text("text", "Installed")));
     }
 }

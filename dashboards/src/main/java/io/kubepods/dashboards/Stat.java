@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 record Stat(String title, String description, Size size, Unit unit, String expression, Map<String, Object> field)
         implements Panel {
     static Stat of(String title, Unit unit, String description, String expression) {
-        return new Stat(title, description, new Size(4, 3), unit, expression, unit.settings())
+        return new Stat(title, description, new Size(8, 3), unit, expression, unit.settings())
                 .colors(step("text", null))
-                .ifEmpty("Unknown");
+                .ifEmpty(EmptyText.ESSENTIAL);
     }
 
     Stat size(int width, int height) {
@@ -38,6 +38,10 @@ record Stat(String title, String description, Size size, Unit unit, String expre
     /** Shows a text for each value. */
     Stat texts(Map<String, Object> byValue) {
         return with("mappings", List.of(object("type", "value", "options", byValue)));
+    }
+
+    static Object text(String color, String text) {
+        return object("text", text, "color", color);
     }
 
     private Stat colors(Object... steps) {
@@ -75,7 +79,7 @@ record Stat(String title, String description, Size size, Unit unit, String expre
     public Map<String, Object> settings() {
         Map<String, Object> options = object("colorMode", "value", "graphMode", "none", "justifyMode", "center");
         options.put("textMode", "value");
-        options.put("text", object("valueSize", field.containsKey("mappings") || size.height() < 3 ? 18 : 32));
+        options.put("text", object("valueSize", 16));
         options.put("reduceOptions", object("calcs", List.of("lastNotNull"), "fields", "", "values", false));
         Object config = object("defaults", field, "overrides", List.of());
         return object("type", "stat", "fieldConfig", config, "options", options);

@@ -14,7 +14,7 @@ enum Unit {
     /** "3 minutes". */
     AGE("dtdurations", 60),
     PER_SECOND("cps", 1),
-    SECONDS_PER_SECOND("suffix:s/s", 0.1),
+
     BYTES("bytes", 1 << 20),
     CORES("suffix:cores", 0.1),
     /** In a table, it reads as in a manifest: 410m. */

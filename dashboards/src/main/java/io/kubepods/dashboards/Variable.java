@@ -9,7 +9,6 @@ package io.kubepods.dashboards;
  */
 public record Variable(String name, String label, String title, String query, boolean several, boolean all) {
     private static final String OF_CLUSTER = "{cluster=~\"$cluster\"}";
-    private static final String OF_NAMESPACE = "{cluster=~\"$cluster\", namespace=~\"$namespace\"}";
 
     /** "All" is {@code .*}, which also matches series without a cluster label. */
     static final Variable CLUSTER =
@@ -19,52 +18,46 @@ public record Variable(String name, String label, String title, String query, bo
             "node", "instance", "Node", "label_values(kubepods_node_info" + OF_CLUSTER + ", instance)", true, true);
 
     static final Variable NAMESPACES = new Variable(
-            "namespace", "namespace", "Namespace", values("namespace", anyPod(OF_CLUSTER), "30m"), true, true);
-
-    /** Only narrows the choice of {@link #PODS}, because most series have no workload. */
-    static final Variable WORKLOADS = new Variable(
-            "workload", "workload", "Workload", values("workload", owners(OF_NAMESPACE), "10m"), false, true);
-
-    /** A pod whose workload is unknown stands for itself, as in {@link ProblemsByWorkload}. */
-    static final Variable PODS = new Variable(
-            "pod",
-            "pod",
-            "Pod",
-            values("pod", owners(inWorkload("workload")) + " or " + ended(inWorkload("pod")), "2m"),
+            "namespace",
+            "namespace",
+            "Namespace",
+            "label_values(kubepods_pod_info" + OF_CLUSTER + ", namespace)",
             true,
             true);
 
-    /** For long time ranges, because it reads no samples. */
-    static Variable namespacesOf(String metric) {
-        String query = "label_values(" + metric + OF_CLUSTER + ", namespace)";
-        return new Variable("namespace", "namespace", "Namespace", query, true, true);
+    /** Only narrows the choice of {@link #PODS}, because most series have no workload. */
+    static final Variable WORKLOADS =
+            new Variable("workload", "workload", "Workload", ofAnyPod("workload", ""), false, true);
+
+    static final Variable PODS =
+            new Variable("pod", "pod", "Pod", ofAnyPod("pod", ", workload=~\"$workload\""), true, true);
+
+    /**
+     * A hidden variable whose value All stands for the five pods with the highest score. topk in a graph would read every pod, and choose again at
+     * each step. Grafana runs the query with each refresh. Without a result, the variable matches no pod.
+     */
+    static Variable worstPods(String name, String score) {
+        return new Variable(name, "pod", "", queryResult("topk(5, max by (pod) (" + score + "))"), true, true);
     }
 
-    private static String inWorkload(String label) {
-        return OF_NAMESPACE.replace("}", ", " + label + "=~\"$workload\"}");
+    /** Includes pods that have terminated before their first scrape. */
+    private static String ofAnyPod(String label, String moreMatchers) {
+        String series =
+                "last_over_time(%s{cluster=~\"$cluster\", namespace=~\"$namespace\"" + moreMatchers + "}[$__range])";
+        return queryResult("group by (%s) (%s or %s)"
+                .formatted(
+                        label,
+                        series.formatted("kubepods_pod_info"),
+                        series.formatted("kubepods_pod_terminated_info")));
     }
 
-    private static String owners(String matchers) {
-        return "kubepods_pod_info" + matchers + " or kubepods_pod_terminated_info" + matchers;
+    /** Grafana's pattern for query_result matches no line break. */
+    private static String queryResult(String expression) {
+        return "query_result(" + expression.replace('\n', ' ') + ")";
     }
 
-    private static String anyPod(String matchers) {
-        return "kubepods_pod_memory_working_set_bytes" + matchers + " or " + ended(matchers);
-    }
-
-    /** Includes pods that have ended before their first scrape. Their series last for an hour. */
-    private static String ended(String matchers) {
-        return String.join(
-                " or ",
-                "kubepods_container_oom_last_timestamp_seconds" + matchers,
-                "kubepods_pod_unattributed_oom_last_timestamp_seconds" + matchers,
-                "kubepods_container_termination_last_timestamp_seconds" + matchers);
-    }
-
-    /** {@code label_values} would need a pattern for the metric's name, which Google's managed Prometheus refuses. */
-    private static String values(String label, String series, String step) {
-        String pods = "group by (" + label + ") (" + series + ")";
-        return "query_result(" + pods + " or last_over_time(" + pods + "[$__range:" + step + "]))";
+    public boolean isHidden() {
+        return title.isEmpty();
     }
 
     /** The PromQL inside {@link #query}. */
@@ -81,9 +74,9 @@ public record Variable(String name, String label, String title, String query, bo
         return new Variable(name, label, title, query, false, false);
     }
 
-    /** True if "All" matches any value. For pods, it means those that the selected workload has. */
+    /** True if "All" matches any value. For pods, it means those that the query has found. */
     boolean allIsAnything() {
-        return all && !equals(PODS);
+        return all && !label.equals("pod");
     }
 
     boolean isOfPods() {

@@ -1,80 +1,80 @@
 package io.kubepods.dashboards;
 
+import static io.kubepods.dashboards.Column.CLUSTER;
+import static io.kubepods.dashboards.Column.CONTAINER;
+import static io.kubepods.dashboards.Column.KIND;
+import static io.kubepods.dashboards.Column.NAMESPACE;
+import static io.kubepods.dashboards.Column.WORKLOAD;
 import static io.kubepods.dashboards.Column.label;
+import static io.kubepods.dashboards.Column.value;
+import static io.kubepods.dashboards.Graph.limit;
 
 import io.kubepods.dashboards.Dashboard.Row;
 import java.util.List;
 
-/** Which workloads should request less, and which need higher limits. Uses the recording rules of deploy/rules. */
+/** The recorded needs of workloads, beside their requests and limits. Only the command advise decides what to set. */
 final class WorkloadsDashboard {
-    private static final Table WITHHELD = Table.of(
+    private static final String ADVISE = " Run kubectl kubepods advise";
+
+    private static final Table WITHHELD = Table.ofLabels(
                     "Withheld values",
-                    "Values whose need was unknown in a replica at some time of the range, and why. Keep them as they are, unless a"
-                            + " table of low limits lists them.",
-                    Column.CLUSTER,
-                    Column.NAMESPACE,
-                    Column.KIND,
-                    Column.WORKLOAD,
-                    Column.CONTAINER,
+                    "Values whose need was unknown in a replica within the last two hours, and why.",
+                    "max_over_time(workload_container:kubepods_recommendation_withheld:max{@}[2h])",
+                    NAMESPACE,
+                    CLUSTER,
+                    KIND,
+                    WORKLOAD,
+                    CONTAINER,
                     label("Setting", "setting", 150),
-                    label("Reason", "reason", 170),
-                    Column.hidden(
-                            "Withheld",
-                            "max by (@workload, container, setting, reason) (" + NeedQueries.allWithheld() + ")"))
-            .sorted(Table.Order.BY_NAME)
-            .ifEmpty("No value is withheld.");
+                    label("Reason", "reason", 170))
+            .ifEmpty(EmptyText.NONE_RECORDED);
 
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-workloads",
             "kubepods / Recommended resources",
-            "Which requests and limits to change. Choose a time range of 1 to 30 days that includes the busiest"
-                    + " hours. Savings appear after a day. Needs the recording rules of kubepods-exporter.",
+            "Which requests and limits differ from the need. Choose a time range that includes the busiest hours.",
             "now-7d",
-            List.of(
-                    Variable.CLUSTER,
-                    Variable.namespacesOf("workload_container:kubepods_recommendation_observed:group")),
+            List.of(Variable.CLUSTER, Variable.NAMESPACES),
             List.of(),
             List.of(
-                    lowLimitCount("memory", "may be killed", NeedQueries.MEMORY).size(5, 3),
-                    lowLimitCount("CPU", "are slowed down", NeedQueries.CPU),
-                    toFree("Memory", Unit.BYTES, NeedQueries.MEMORY),
-                    toFree("CPU", Unit.CORES, NeedQueries.CPU),
-                    RulesNotice.of("All panels of this dashboard need the rules.")
-                            .size(7, 3),
-                    AdviceTables.lowLimits("memory", Unit.MEBIBYTES, NeedQueries.MEMORY)
-                            .size(24, 8),
-                    AdviceTables.lowLimits("CPU", Unit.MILLICORES, NeedQueries.CPU)
-                            .size(24, 8)),
+                    lowLimits("Memory", "memory_%s_bytes", Unit.MEBIBYTES),
+                    lowLimits("CPU", "cpu_%s_cores", Unit.MILLICORES),
+                    RulesNotice.of("All panels of this dashboard need the rules.")),
             List.of(
                     Row.of(
-                            "Requests that are too low",
-                            AdviceTables.lowRequests("memory", Unit.MEBIBYTES, NeedQueries.MEMORY),
-                            AdviceTables.lowRequests("CPU", Unit.MILLICORES, NeedQueries.CPU)),
-                    Row.of(
-                            "Possible savings",
-                            AdviceTables.savings("memory", Unit.MEBIBYTES, NeedQueries.MEMORY),
-                            AdviceTables.savings("CPU", Unit.MILLICORES, NeedQueries.CPU)),
+                            "Requests",
+                            requests("Memory", "memory_%s_bytes", Unit.MEBIBYTES),
+                            requests("CPU", "cpu_%s_cores", Unit.MILLICORES)),
                     Row.of("Why a value is missing", WITHHELD)));
 
     private WorkloadsDashboard() {}
 
-    private static Stat lowLimitCount(String resource, String harm, NeedQueries needs) {
-        return Stat.of(
-                        "Low " + resource + " limits",
-                        Unit.COUNT,
-                        "Containers that " + harm
-                                + ", because their limit is lower than the recommended one. A table below lists them.",
-                        "count(" + needs.lowLimits() + ") or 0 * count(" + needs.limit() + ")")
-                .warnFrom(1);
+    /** The factor allows for the kernel's limit, which is rounded down to whole pages. A container in a crash loop has no limit while it waits. */
+    private static Table lowLimits(String resource, String name, Unit unit) {
+        String recent = "last_over_time(workload_container:kubepods_" + name + ":%s{@}[10m])";
+        String limit = recent.formatted("limit", "min");
+        return Table.of(
+                        Rows.WORKLOAD_CONTAINERS,
+                        resource + " limits below the need." + ADVISE,
+                        "The highest limit that an agent recommends now. The command also checks the history, the pod's own limit, its QoS class, LimitRanges and autoscalers.",
+                        value("Need", unit, recent.formatted("recommended_limit", "max") + "\n> 1.001 * " + limit),
+                        value("Limit", unit, limit))
+                .ifEmpty(EmptyText.NONE_RECORDED);
     }
 
-    private static Stat toFree(String resource, Unit unit, NeedQueries needs) {
-        return Stat.of(
-                        resource + " to free",
-                        unit,
-                        "What the selected workloads request but do not need. Lower their requests to use it for other pods, or"
-                                + " to run fewer nodes. Savings appear after a day.",
-                        "sum(" + needs.surplus() + " > 0)")
-                .ifEmpty("None yet");
+    private static Table requests(String resource, String name, Unit unit) {
+        String requested = "workload:kubepods_" + name.formatted("request") + ":sum{@}";
+        // The hourly summaries lack the newest values.
+        String needed = """
+        workload:kubepods_pods:count{@} * max without (recent) (
+          max_over_time(%1$s:max6h{@}[$__range])
+          or label_replace(max_over_time(%1$s:max{@}[2h]), "recent", "true", "", ""))""".formatted("workload:kubepods_" + name.formatted("recommended_request"));
+        return Table.of(
+                        Rows.WORKLOADS,
+                        resource + " requests and needs." + ADVISE,
+                        "The requests of all replicas, minus their highest recorded need. A negative value means that the requests are too low. A short history can miss a peak, so let the command decide whether a request may fall.",
+                        value("Above the need", unit, requested + "\n- " + needed),
+                        value("Requested", unit, requested))
+                .ifEmpty(EmptyText.NONE_RECORDED);
     }
 }

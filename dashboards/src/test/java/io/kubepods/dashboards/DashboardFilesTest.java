@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -35,8 +36,8 @@ class DashboardFilesTest {
     private static final int FIRST_SCREEN = 20;
     /** In a window of 1,600 pixels. */
     private static final int COLUMN_PIXELS = 65;
-    /** In 1,212 pixels, which a laptop has beside Grafana's menu. */
-    private static final int FIRST_SCREEN_COLUMN_PIXELS = 49;
+    /** In a window of 1,400 pixels. */
+    private static final int FIRST_SCREEN_COLUMN_PIXELS = 57;
 
     private static final int SCROLL_BAR = 10;
 
@@ -113,6 +114,7 @@ class DashboardFilesTest {
             String title = table.get("title").asString();
             Set<String> withoutWidth = new HashSet<>();
             table.findValue("renameByName").forEach(column -> withoutWidth.add(column.asString()));
+            withoutWidth.remove("Rows"); // hidden
             int pixels = 0;
             for (JsonNode column : table.at("/fieldConfig/overrides")) {
                 for (JsonNode setting : column.get("properties")) {
@@ -150,31 +152,47 @@ class DashboardFilesTest {
         assertFalse(GrafanaJson.of(dashboard).contains("\"green\""));
     }
 
-    /** Google's managed Prometheus refuses a pattern for a metric's name, and VictoriaMetrics a query above 16 KiB. */
+    /** Google's managed Prometheus refuses a pattern for a metric's name, and VictoriaMetrics a query above 16 KiB. A workload has 100 replicas here. */
     @ParameterizedTest
     @MethodSource("dashboards")
     void queriesRunOnOtherServers(Dashboard dashboard) {
         JsonNode json = json(dashboard);
         List<String> queries = new ArrayList<>(json.findValuesAsString("expr"));
-        dashboard.variables().forEach(variable -> queries.add(variable.query()));
+        dashboard.variables().forEach(variable -> queries.add(dashboard.expand(variable.query())));
         boolean hasSeveral = dashboard.variables().stream()
                 .anyMatch(variable -> variable.name().equals("namespace") && variable.several());
         String namespaces = "(" + String.join("|", Collections.nCopies(hasSeveral ? 12 : 1, "n".repeat(63))) + ")";
         for (String query : queries) {
             assertFalse(query.contains("__name__") || NAMELESS.matcher(query).find(), query);
-            String sent = query.replace("$namespace", namespaces).replaceAll("\\$(cluster|node|pod)", "n".repeat(45));
+            String sent = query.replace("$namespace", namespaces)
+                    .replace("$pod", "n".repeat(100 * 46))
+                    .replaceAll("\\$(cluster|node)", "n".repeat(45));
             assertTrue(sent.length() <= 16_384, () -> sent.length() + " bytes: " + query);
         }
     }
 
     @Test
-    void theFirstStepOfEachFixFitsBesideThePod() {
-        assertEquals(
-                List.of(),
-                Words.ofPods().stream()
-                        .map(Words::firstStep)
-                        .filter(step -> step.length() > 80)
-                        .toList());
+    void thereAreFewPanelsWithShortQueries() {
+        List<String> queries = new ArrayList<>();
+        for (Dashboard dashboard : dashboards()) {
+            List<String> ofPanels = json(dashboard).findValuesAsString("expr");
+            ofPanels.stream().flatMap(String::lines).forEach(line -> assertTrue(line.length() <= 200, line));
+            queries.addAll(ofPanels);
+            dashboard.variables().stream()
+                    .filter(Variable::isHidden)
+                    .forEach(each -> queries.add(dashboard.expand(each.query())));
+        }
+        int[] lengths = queries.stream().mapToInt(String::length).sorted().toArray();
+        assertTrue(lengths[lengths.length / 2] <= 200 && lengths[lengths.length - 1] <= 800, Arrays.toString(lengths));
+        assertTrue(dashboards().stream().mapToInt(each -> each.panels().size()).sum() <= 60);
+    }
+
+    /** kubectl apply copies the ConfigMap as JSON into an annotation, which may have 256 KiB. */
+    @ParameterizedTest
+    @MethodSource("dashboards")
+    void itsConfigMapTakesAtMostHalfOfTheLimit(Dashboard dashboard) {
+        int bytes = new ObjectMapper().writeValueAsBytes(GrafanaJson.of(dashboard)).length;
+        assertTrue(bytes <= 120 << 10, bytes + " bytes");
     }
 
     @ParameterizedTest

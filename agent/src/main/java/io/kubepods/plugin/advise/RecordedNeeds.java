@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * What a store has recorded about one workload, and which of its needs may go into a manifest: a raise at once, a lower value only if it is
- * safe. The dashboard decides the same in PromQL ({@code Needs}); {@code PrometheusWeekLiveTest} compares both.
+ * safe.
  */
 final class RecordedNeeds {
     /** Allows for the kernel's limit, which is rounded down to whole pages. */

@@ -78,7 +78,7 @@ class AdviceCostTest extends CrowdedScenario {
     }
 
     @Test
-    void aKillWhoseFixIsAnOptionRaisesNothing() throws IOException {
+    void aKillWithTooLargeAHeapRaisesTheLimitToo() throws IOException {
         TestPod api = node.create("Deployment", "shop", "api-0")
                 .withLimits(200, 1_024)
                 .withVariable("JAVA_TOOL_OPTIONS", "-XX:MaxRAMPercentage=90")
@@ -86,8 +86,8 @@ class AdviceCostTest extends CrowdedScenario {
         node.pass(60);
         node.repeat(1, 60, api::oomKill);
 
-        assertExplains("api-0", "Lower the heap with -XX:MaxRAMPercentage=75.");
-        assertEquals(List.of(), raises("api-0", "memory"));
+        assertExplains("api-0", "With the new limit, also set -XX:MaxRAMPercentage=75.0.");
+        assertEquals(List.of("requests.memory 1Gi", "limits.memory 2Gi"), raises("api-0", "memory"));
     }
 
     /** Each service has a burst of four cores in every 20 s, and is delayed by the bursts of the others. */
@@ -117,7 +117,7 @@ class AdviceCostTest extends CrowdedScenario {
         passWithBursts(services, 1_800, 14);
 
         services.forEach(each -> assertEquals(List.of(), raises(each.name, "cpu")));
-        assertExplains("web0-0", "The node is full.");
+        assertExplains("web0-0", "The agent has no higher request to recommend.");
         assertExplains("web0-0", "Its request already covers its use");
     }
 

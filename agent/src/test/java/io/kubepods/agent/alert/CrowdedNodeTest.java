@@ -115,7 +115,7 @@ class CrowdedNodeTest extends CrowdedScenario {
     @CsvSource({
         "0, cpu_contention web-0 requests.cpu, requests.cpu from 0 to",
         "100, cpu_contention web-0 requests.cpu, requests.cpu from 100m to",
-        "500, node_cpu_contention node_full, The node is full."
+        "500, node_cpu_contention node_full, The agent has no higher request to recommend."
     })
     void withoutACulpritTheRequestsDecide(int request, String alert, String words) throws IOException {
         TestPod web = server("web-0", request);

@@ -1,12 +1,12 @@
 package io.kubepods.agent.alert;
 
-import io.kubepods.PlainNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
+import io.kubepods.PlainNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.report.reporter.IncidentReporter;
@@ -181,7 +181,7 @@ class WholeFixTest extends CrowdedScenario {
     void aPodThatIsDownHasTheReasonOfItsStatus() throws IOException {
         node.schedule("shop", "image-0").main.waitWith("ErrImagePull");
         node.schedule("shop", "secret-0").main.waitWith("CreateContainerConfigError");
-Stream.of(1, 2).map(PlainNode::podPath).forEach(node.node::cgroup);
+        Stream.of(1, 2).map(PlainNode::podPath).forEach(node.node::cgroup);
         TestPod api = api(200, 256).start();
         node.repeat(18, MINUTE, () -> api.restart(1, "Error"));
         assertEquals(

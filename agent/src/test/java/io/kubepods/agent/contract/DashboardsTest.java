@@ -30,11 +30,13 @@ class DashboardsTest {
                 PromQl query = PromQl.of(expression);
                 Set<String> labels = new HashSet<>(SCRAPE_LABELS);
                 for (PromQl.Selector selector : query.selectors()) {
-                    Set<String> own = new HashSet<>(served.labels(selector.metric()));
+                    boolean isAlerts = selector.metric().equals("ALERTS");
+                    Set<String> own = new HashSet<>(served.labels(isAlerts ? "kubepods_alert" : selector.metric()));
+                    own.addAll(isAlerts ? Set.of("alertname", "alertstate", "severity") : Set.of());
                     own.addAll(SCRAPE_LABELS);
                     labels.addAll(own);
                     boolean exists =
-                            served.has(selector.metric()) || selector.metric().equals("up");
+                            served.has(selector.metric()) || selector.metric().equals("up") || isAlerts;
                     if (!exists || !own.containsAll(selector.labels())) {
                         unknown.add(selector + " in " + dashboard.uid());
                     }

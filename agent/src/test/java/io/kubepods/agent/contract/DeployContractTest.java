@@ -67,7 +67,8 @@ class DeployContractTest {
             readTypes(path, definitions.path(name), definitions, to);
         }
         if (schema.has("type") && !path.isEmpty()) {
-            to.offer(path + " (" + schema.path("type").asString() + ")");
+            JsonNode type = schema.path("type");
+            (type.isArray() ? type : List.of(type)).forEach(each -> to.offer(path + " (" + each.asString() + ")"));
         }
         schema.path("enum").forEach(value -> to.offer(path + " = " + value));
         schema.path("anyOf").forEach(choice -> readTypes(path, choice, definitions, to));

@@ -70,7 +70,7 @@ final class ServedSeries {
     }
 
     private static Set<String> subject(String family) {
-        return family.startsWith("kubepods_container_") || family.startsWith("kubepods_alert")
+        return family.matches("kubepods_(container_|alert|ooms_).*")
                 ? Set.of("namespace", "pod", "container")
                 : family.startsWith("kubepods_pod_")
                         ? Set.of("namespace", "pod")

@@ -50,7 +50,7 @@ class LongestAgeTest {
 
     /** Families that depend on what an agent has seen earlier. */
     private static final Pattern HISTORY = Pattern.compile(
-            ".*(last_seen|_drift|_problem|_alert|recommend|cpu_throttle_|contention|container_cpu_stalled|_oom_(kills|incidents|events|last)|node_info).*");
+            ".*(last_seen|_drift|_problem|_alert|recommend|cpu_throttle_|contention|container_cpu_stalled|_ooms_|_oom_(kills|incidents|events|last)|node_info).*");
 
     private final Random random = Seed.random(LongestAgeTest.class);
     private final Set<String> seen = new TreeSet<>();
@@ -156,7 +156,12 @@ class LongestAgeTest {
                 NUMBER.matcher(text)
                         .replaceAll(number -> number.group().equals("max")
                                 ? text.equals("max\n") ? "1048576" : "max"
-                                : Long.toString(Long.parseLong(number.group()) + 1 + random.nextInt(3))));
+                                : Long.toString(Long.parseLong(number.group()) + rise(text, number.start()))));
+    }
+
+    /** The kernel counts each major fault in pgfault too. */
+    private int rise(String text, int position) {
+        return text.startsWith("pgfault ", position - "pgfault ".length()) ? 4 : 1 + random.nextInt(3);
     }
 
     /** Ticks, with scrapes at random times. */

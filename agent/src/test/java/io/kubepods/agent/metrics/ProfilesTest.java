@@ -18,6 +18,8 @@ import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.ServedCounters;
+import io.kubepods.dashboards.Dashboard;
+import io.kubepods.dashboards.GrafanaJson;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
@@ -99,19 +101,38 @@ class ProfilesTest {
         assertEquals(Set.of("kubepods_container_cpu_throttle_tick_ratio"), missing("alerts", queries.toString()));
     }
 
-    @Test
-    void smallProfilesHaveWhatTheClustersFirstPanelsSelect() {
-        JsonNode cluster = new ObjectMapper().readTree(Path.of("../dashboards/kubepods-cluster.json"));
-        List<JsonNode> panels = cluster.findParents("targets");
-        List<String> queries = new ArrayList<>(cluster.findValuesAsString("definition"));
-        panels.subList(0, 10).forEach(panel -> queries.addAll(panel.findValuesAsString("expr")));
-
-        assertEquals("What is wrong", panels.get(9).get("title").asString());
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster", "pod"})
+    void essentialDrawsTheFirstScreen(String name) {
+        JsonNode dashboard = new ObjectMapper().readTree(Path.of("../dashboards/kubepods-" + name + ".json"));
+        List<String> queries = new ArrayList<>();
+        dashboard
+                .at("/templating/list")
+                .forEach(each -> queries.add(each.at("/query/query").asString("")));
+        dashboard
+                .path("panels")
+                .forEach(panel -> queries.addAll(panel.path("targets").findValuesAsString("expr")));
+        assertTrue(queries.toString().contains("throttle_ratio"));
         assertEquals(Set.of(), missing("essential", queries.toString()));
-        // These two only add warnings about the agents.
-        assertEquals(
-                Set.of("kubepods_node_info", "kubepods_node_problems"),
-                missing("verdicts", panels.get(4).findValuesAsString("expr").toString()));
+    }
+
+    @Test
+    void anEmptyPanelNamesTheProfileThatItNeeds() {
+        for (Dashboard dashboard : Dashboard.all()) {
+            for (JsonNode panel :
+                    new ObjectMapper().readTree(GrafanaJson.of(dashboard)).findParents("targets")) {
+                String queries = panel.findValuesAsString("expr").toString();
+                String text = panel.at("/fieldConfig/defaults/noValue").asString();
+                if (!queries.contains("ALERTS") && !missing("verdicts", queries).isEmpty()) {
+                    String profile = text.replaceFirst(".*Needs the profile (\\w+).*", "$1");
+                    assertEquals(
+                            Set.of(),
+                            missing(profile, queries),
+                            panel.path("title").asString());
+                    assertFalse(queries.matches("(?s).*or (vector|0 \\* count).*"), queries);
+                }
+            }
+        }
     }
 
     /** Returns the families and label values that the queries select, but the profile leaves out. */
@@ -268,7 +289,7 @@ class ProfilesTest {
             node.removeMemoryTroubleAndDrift();
             Count usual = count(node, "without them");
             int killCounters = 2 * 110;
-            assertTrue(usual.essential <= 1_500 + killCounters, usual::toString);
+            assertTrue(usual.essential < 10 * 220, usual::toString);
             int alerts = 2 * 110; // one container of each pod has an alert, and a value to set
             assertEquals(1, byManual("full") / (usual.full - alerts), 0.05);
             assertEquals(1, byManual("lean") / (usual.lean - alerts), 0.05);

@@ -183,7 +183,9 @@ class LeaksTest extends EndsNode {
         grow(11, 16);
         restartAfterKill();
         assertHas("Its memory grew steadily from 80Mi to 25", explain());
-        assertHas("a higher limit only delays the next kill: by about 23 min if you double it", explain());
+        assertHas(
+                "Raise its limits.memory. Its memory was still growing, so look for a leak if it is killed again.",
+                explain());
         assertHas("Memory ▃▃▃▄▄", explain());
         assertHas("██ up to 25", explain());
         assertEquals("", series(TIME_LEFT));

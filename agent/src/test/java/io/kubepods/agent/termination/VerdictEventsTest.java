@@ -39,7 +39,7 @@ class VerdictEventsTest extends EndsNode {
         assertHas(
                 "OOM kill in shop/p1/main: OOM-killed at its memory limit of 256Mi. Its memory grew steadily",
                 message(1));
-        assertHas("Look for a leak.", message(1));
+        assertHas("so look for a leak if it is killed again.", message(1));
         restartAgent();
         installAgent();
         ticks(30);

@@ -99,10 +99,10 @@ class AdviceWithProblemsTest extends PodsFileScenario {
         assertTrue(lines("healthy").toString().matches(".*may be too high.*enough.*"), lines("healthy")::toString);
     }
 
-    /** With GOGC=off, a program fills any limit that its GOMEMLIMIT follows. */
+    /** With GOGC=off, a program fills any limit that its GOMEMLIMIT follows. So its use is no need, and the fix has an estimate. */
     @ParameterizedTest
-    @CsvSource({"GOMEMLIMIT, false", "OTHER, true"})
-    void aLimitThatGoFollowsIsNotRaised(String variable, boolean isRaised) throws IOException {
+    @CsvSource({"GOMEMLIMIT, 1Gi, 2Gi", "OTHER, 1152Mi, 1152Mi"})
+    void aFullLimitIsRaisedEvenIfGoFollowsIt(String variable, String byUse, String fix) throws IOException {
         changePods(
                 "\"name\": \"c\", \"resources\"",
                 "\"name\": \"c\", \"env\": [{\"name\": \"" + variable
@@ -111,9 +111,8 @@ class AdviceWithProblemsTest extends PodsFileScenario {
         run(700);
 
         String answer = ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), "healthy"), 200);
-        assertEquals(isRaised, !"1Gi".equals(memory("healthy").get(1).recommended()), memory("healthy")::toString);
-        assertEquals(isRaised, answer.contains("Raise limits.memory"), answer);
-        assertEquals(!isRaised, answer.contains("Set GOMEMLIMIT=921MiB"), answer);
+        assertEquals(byUse, memory("healthy").get(1).recommended(), memory("healthy")::toString);
+        assertTrue(answer.contains("Raise limits.memory from 1Gi to " + fix) && !answer.contains("GOMEMLIMIT="), answer);
     }
 
     /** A plugin would otherwise lower it by the needs of earlier days. */

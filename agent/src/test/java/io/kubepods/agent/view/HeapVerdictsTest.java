@@ -158,9 +158,9 @@ class HeapVerdictsTest extends PodsFileScenario {
     /** The node has 32Gi. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            cpuset        | Monitor Deflati | -XX:MaxRAMPercentage=50 | 19 | 20  | JDK-8346874.*about 16Gi. Set -Xmx512m
-            memory        | Monitor Deflati | -Da=b                   | 11 | 20  | JDK-8346874.*about 8Gi. Set -Xmx768m
-            cpuset memory | VM Thread       | -XX:MaxRAMPercentage=50 | 19 | 20  | before 8u372.*Set -Xmx512m
+            cpuset        | Monitor Deflati | -XX:MaxRAMPercentage=50 | 19 | 20  | JDK-8346874.*about 16Gi. Raise.* to 2Gi.*also set -Xmx1024m
+            memory        | Monitor Deflati | -Da=b                   | 11 | 20  | JDK-8346874.*about 8Gi. Raise.* to 2Gi.*also set -Xmx1024m
+            cpuset memory | VM Thread       | -XX:MaxRAMPercentage=50 | 19 | 20  | before 8u372.*also set -Xmx1024m
             cpuset memory | Monitor Deflati | -XX:MaxRAMPercentage=50 | 19 | 20  |
             cpuset        | Monitor Deflati | -XX:MaxRAMPercentage=50 | 3  | 20  |
             cpuset        | Monitor Deflati | -Xmx512m                | 19 | 20  |

@@ -129,13 +129,13 @@ class ContainerStateTest extends NodeScenario {
 
     @ParameterizedTest
     @CsvSource({
-        // local, container's, pod's throttled_usec, stalled
+        // local, container's, pod's throttled_usec, stalled. Without local, it is an estimate that starts at 0.
         "400, 100, 200, 400",
         "0, 100, 200, 0",
-        ", 100, 200, 100",
-        ", 300, 200, 300",
+        ", 100, 200, 0",
+        ", 300, 200, 0",
         ", , 200, 0",
-        ", 300, , 300",
+        ", 300, , 0",
         ", , , -9223372036854775808",
     })
     void stalled(@Nullable String local, @Nullable String own, @Nullable String pod, long stalled) {
@@ -147,13 +147,22 @@ class ContainerStateTest extends NodeScenario {
         assertEquals(stalled, node.only().stalledMicros());
     }
 
-    @Test
-    void aPodWithoutAQuotaHoldsNobody() {
+    @ParameterizedTest
+    @CsvSource({
+        // the pod's quota, the rises of the container's and the pod's throttled_usec, stalled
+        "90000, 100, 200, 200",
+        "90000, 300, 200, 300",
+        "max, 5, 10000, 5",
+    })
+    void theEstimateRisesWithTheLongerWaitForAQuota(String podQuota, int own, int pod, long stalled) {
         write(OUTER, "cpu.max", "50000 100000");
-        write(OUTER, "cpu.stat", "throttled_usec 5");
-        write(POD, "cpu.max", "max 100000");
-        write(POD, "cpu.stat", "throttled_usec 10000");
-        assertEquals(5, node.only().stalledMicros());
+        write(POD, "cpu.max", podQuota + " 100000");
+        write(OUTER, "cpu.stat", "throttled_usec 7");
+        write(POD, "cpu.stat", "throttled_usec 7");
+        assertEquals(0, node.only().stalledMicros());
+        write(OUTER, "cpu.stat", "throttled_usec " + (7 + own));
+        write(POD, "cpu.stat", "throttled_usec " + (7 + pod));
+        assertEquals(stalled, node.only().stalledMicros());
     }
 
     @Test

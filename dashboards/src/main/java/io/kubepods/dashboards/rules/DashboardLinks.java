@@ -18,5 +18,8 @@ final class DashboardLinks {
     static final String CULPRIT_OR_NODE = "{{ if $labels.workload }}" + WORKLOAD + "{{ else }}" + NODE + "{{ end }}";
     static final String AGENTS = "/d/kubepods-agent{{ with $labels.cluster }}?var-cluster={{ urlquery . }}{{ end }}";
 
+    /** A message may be read the next morning. */
+    static final String LAST_DAY = "&from=now-24h&to=now";
+
     private DashboardLinks() {}
 }

@@ -14,12 +14,18 @@ final class NodeAlerts {
     private NodeAlerts() {}
 
     private static Rule ofNode(Alert alert) {
-        return new Rule(alert.ruleName(), series(is(alert), SHORT)).dashboard(DashboardLinks.NODE);
+        return new Rule(alert.ruleName(), series(is(alert), SHORT))
+                .dashboard(DashboardLinks.NODE + DashboardLinks.LAST_DAY);
     }
 
-    static Stream<Rule> ofNodes() {
-        String victims = "max by (namespace, pod) ("
-                + series(is(Alert.NODE_OOM_VICTIM) + ", cluster=%q, instance=%q", SHORT) + ")";
+    private static String victims() {
+        return """
+                {{- range printf `topk(3, max by (namespace, pod) (%s))` (index $labels "cluster") (index $labels "instance") | query }} \
+                It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}""".formatted(series(is(Alert.NODE_OOM_VICTIM) + ", cluster=%q, instance=%q", SHORT));
+    }
+
+    /** @param byWorkload false for the alerts by pod, where each victim of a node's OOM has its own alert */
+    static Stream<Rule> ofNodes(boolean byWorkload) {
         String incidents = "Run: kubectl kubepods incidents -A --node " + NODE;
         return Stream.of(
                 ofNode(Alert.NODE_OOM)
@@ -27,8 +33,7 @@ final class NodeAlerts {
                         .summary("Node " + NODE + " killed processes of pods that were within their limits.")
                         .description(
                                 "All pods together, or the node itself, had no memory left ({{ $labels.cause }}).",
-                                "{{- range printf `topk(3, %s)` (index $labels \"cluster\") (index $labels \"instance\") | query }} It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}"
-                                        .formatted(victims),
+                                byWorkload ? victims() : "",
                                 "{{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}",
                                 "Raise the pods' requests.memory to what they use.",
                                 incidents),

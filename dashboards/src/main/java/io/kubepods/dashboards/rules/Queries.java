@@ -6,12 +6,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the queries of the rules. The agent has already decided, so they only select its series and join replicas. */
-public final class Queries {
+final class Queries {
     /** Bridges a restart of the agent, and samples that arrive late. */
-    public static final String SHORT = "5m";
+    static final String SHORT = "5m";
 
     /** Bridges the gaps between replicas, and between the runs of a CronJob. */
-    public static final String LONG = "30m";
+    static final String LONG = "30m";
 
     private static final String OF_REPLICA = "pod, instance, node, recommended, muted_by";
 
@@ -38,7 +38,7 @@ public final class Queries {
     }
 
     /** The gauge with the value to set, in millicores or MiB. In VictoriaMetrics, round would turn +Inf into NaN. */
-    public static String toSet(Resource resource, String matchers, String range) {
+    static String toSet(Resource resource, String matchers, String range) {
         String query = resource == Resource.CPU
                 ? "floor(1000 * last_over_time(kubepods_alert_recommended_cores{%s}[%s]) + 0.5)"
                 : "ceil(last_over_time(kubepods_alert_recommended_bytes{%s}[%s]) / 2^20)";

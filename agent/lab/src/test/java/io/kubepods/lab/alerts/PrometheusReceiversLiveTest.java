@@ -94,7 +94,8 @@ class PrometheusReceiversLiveTest {
                         .matcher(message.at("/payload/summary").asString(title));
                 assertTrue(workload.find(), message::toString);
                 String link = GRAFANA
-                        + workload.group().replaceFirst("(.*)/", "/d/kubepods-pod?var-namespace=$1&var-workload=");
+                        + workload.group().replaceFirst("(.*)/", "/d/kubepods-pod?var-namespace=$1&var-workload=")
+                        + "&from=now-24h&to=now";
                 String text = message.at("/attachments/0/text").asString("");
                 if (title.isEmpty()) {
                     assertEquals(link, message.at("/links/0/href").asString());

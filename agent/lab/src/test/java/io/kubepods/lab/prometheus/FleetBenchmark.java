@@ -51,6 +51,14 @@ class FleetBenchmark {
         assertAll(now.keySet().stream().map(part -> () -> assertReadsNoMore(part, before, now)));
     }
 
+    /** 91 nodes have 10,010 pods. */
+    @Test
+    void firstScreen() throws Exception {
+        Fleet fleet = fleet(91, "lean");
+        measure("first-screen", 91, fleet, ShippedQueries.ofFirstScreen(null));
+        measure("first-screen-f0eb8269", 91, fleet, ShippedQueries.ofFirstScreen("f0eb8269"));
+    }
+
     @Test
     void large() throws Exception {
         int nodes = Integer.getInteger("benchmark.nodes", 500);

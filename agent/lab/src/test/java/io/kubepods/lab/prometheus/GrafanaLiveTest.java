@@ -27,7 +27,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,17 +54,13 @@ class GrafanaLiveTest {
     private static final Path PICTURES = Path.of("target/dashboards");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int WIDTH = 1_600;
-    /** A window of 1,512 pixels, without Grafana's menu. */
-    private static final int LAPTOP = 1_212;
+    private static final int LAPTOP = 1_400;
 
-    private static final String PROBLEM = "kubepods_container_problem";
-    private static final String DIAGNOSING = "kubepods_node_problems";
     private static final String LEAKING = "checkout-59d7c8f6b4-r6wpl";
 
     private static final String AUTH = "auth-7c6b5d8f94-h7wxm";
     private static final long FIRST_SCRAPE = BEGIN + 11 * 60;
-    private static final Pattern CHANGE =
-            Pattern.compile("(limits|requests)\\.\\w+ to \\d+(m|Mi)(, and \\S+ to \\d+Mi)?");
+    private static final Pattern CHANGE = Pattern.compile("((?:limits|requests)\\.\\w+) to (\\d+(m|Mi))");
 
     private static RunningPrometheus prometheus;
     private static Browser browser;
@@ -116,8 +111,7 @@ class GrafanaLiveTest {
         List<String> faults = new ArrayList<>();
         for (Dashboard dashboard : Dashboard.all()) {
             String uid = dashboard.uid();
-            Seen first = drawOnLaptop(
-                    uid.equals("kubepods-cluster") ? tour() : json(uid), view(END, "web", "suggest-5d8c7b9f46-q4tzn"));
+            Seen first = drawOnLaptop(json(uid), view(END, "web", "suggest-5d8c7b9f46-q4tzn"));
             picture(first, uid, LAPTOP);
             faults.addAll(first.faults);
             assertFalse(first.has("No data"), first::toString);
@@ -133,40 +127,95 @@ class GrafanaLiveTest {
                         .toList());
     }
 
-    /** With the namespaces of the demo's first pods, and of their neighbour. */
-    private static ObjectNode tour() {
-        return (ObjectNode) JSON.readTree(json("kubepods-cluster").toString().replace("$namespace", "web|ml"));
-    }
-
     @Test
-    void theClusterBeginsWithTheAlerts() throws Exception {
-        Seen seen = drawOnLaptop(tour(), view(END, "", ""));
-        seen.assertHas("suggest | ThrottledTooLong", " ms | 200m | 800m for limits.cpu");
-        seen.assertHas("indexer | NodeCpuContention", "m for limits.cpu");
-        seen.assertHas("basket | Oom", "256Mi | 512Mi for limits.memory. Look for a leak.");
-        seen.assertHas("Open alerts: 3");
-        seen.assertHas("Delayed containers: 2");
-        seen.assertHas("OOM kills in the time range: 2");
-        seen.assertHas("Agents that report: 1");
-        assertFalse(seen.has("| auth |") || seen.has("unknown |") || seen.has("…"), seen::toString);
-        ObjectNode healthy =
-                (ObjectNode) JSON.readTree(json("kubepods-cluster").toString().replace("$namespace", "payments"));
-        Seen calm = draw(healthy, view(END, "", ""));
-        Stream.of("none | No alert is open.", "Open alerts: 0", "Delayed containers: 0")
-                .forEach(calm::assertHas);
-        Seen later = draw(tour(), view(END + 7_200, "", ""));
-        later.assertHas("unknown", "No data");
-        later.assertHas("Open alerts: Unknown");
-    }
-
-    @Test
-    void aPodBeginsWithTheFixOfItsAlert() throws Exception {
+    void aPodBeginsWithTheValueOfItsAlert() throws Exception {
         Seen suggest = drawOnLaptop(json("kubepods-pod"), view(END, "web", "suggest-5d8c7b9f46-q4tzn"));
-        assertEquals(
-                "warning | suggest | suggest | ThrottledTooLong | 200m | Raise limits.cpu to 800m, or remove the limit.",
-                suggest.firstScreen.get(0));
+        suggest.assertHas("KubepodsThrottledTooLong | suggest | suggest | 200m | limits.cpu", "| 800m");
         assertFalse(suggest.has("basket"), suggest::toString);
-        drawOnLaptop(json("kubepods-pod"), view(END, "web", AUTH)).assertHas("none | No alert is open.");
+        drawOnLaptop(json("kubepods-pod"), view(END, "web", AUTH)).assertHas("No alert fires");
+    }
+
+    @Test
+    void theAlertsAreThoseThatFire() throws Exception {
+        long time = END + 10_000;
+        Sample muted = sample("kubepods_alert", "muted-0", 1, Map.of("alert", "oom", "workload", "muted"));
+        Sample plain = sample(
+                "ALERTS",
+                "busy-0",
+                1,
+                Map.of("alertname", "KubepodsThrottleRatioHigh", "alertstate", "firing", "severity", "warning"));
+        RecordedDemo.writeScrape(List.of(muted), time, prometheus);
+        RecordedDemo.writeScrape(List.of(muted, plain), time + 60, prometheus);
+        for (String uid : List.of("kubepods-cluster", "kubepods-pod")) {
+            draw(json(uid), view(time, "shop", ".*")).assertHas("does not run our alerting rules");
+            Seen seen = draw(json(uid), view(time + 60, "shop", ".*"));
+            seen.assertHas("warning | KubepodsThrottleRatioHigh");
+            assertFalse(seen.has("muted"), seen::toString);
+        }
+    }
+
+    @Test
+    void ofAHundredPodsWithBurstsFiveGetALine() throws Exception {
+        long begin = END + 11_000;
+        RemoteWrite scrapes = new RemoteWrite(15);
+        for (int pod = 0; pod < 100; pod++) {
+            for (int step = 0; step <= 60; step++) {
+                scrapes.add(
+                        Map.of(
+                                "__name__",
+                                "kubepods_container_cpu_throttle_ratio",
+                                "namespace",
+                                "shop",
+                                "pod",
+                                "p" + pod),
+                        begin + 15L * step,
+                        step == 1 + pod % 50 ? pod / 100.0 : 0);
+            }
+        }
+        scrapes.send(prometheus.url(), begin + 915);
+        Seen seen = drawOnLaptop(json("kubepods-cluster"), view(begin + 900, "", ""));
+        assertEquals(
+                IntStream.range(95, 100)
+                        .mapToObj(pod -> "Throttle ratio: shop/p" + pod)
+                        .toList(),
+                seen.firstScreen.stream()
+                        .filter(line -> line.startsWith("Throttle ratio"))
+                        .toList());
+        seen.assertHas("Delay: None reported");
+        assertEquals(
+                "$__all",
+                open(json("kubepods-cluster"), "").at("/values/throttled_pods").asString());
+    }
+
+    @Test
+    void onlyThePodsOwnAgentIsShownAsDown() throws Exception {
+        long time = END + 9_000;
+        RemoteWrite scrapes = new RemoteWrite(15);
+        for (int isUp = 0; isUp <= 1; isUp++) {
+            scrapes.add(
+                    Map.of(
+                            "__name__",
+                            "kubepods_pod_info",
+                            "instance",
+                            "n" + isUp,
+                            "namespace",
+                            "shop",
+                            "pod",
+                            "p" + isUp),
+                    time - 60,
+                    1);
+            scrapes.add(Map.of("__name__", "up", "instance", "n" + isUp), time, isUp);
+        }
+        scrapes.send(prometheus.url(), time + 15);
+        draw(json("kubepods-pod"), view(time, "shop", "p0")).assertHas("Agent of its node: Agent down");
+        draw(json("kubepods-pod"), view(time, "shop", "p1")).assertHas("Agent of its node: Up");
+    }
+
+    @Test
+    void aPodThatIsAlwaysAtItsLimitDoesNotLookHealthy() throws Exception {
+        Seen seen = drawOnLaptop(json("kubepods-pod"), view(END, "shop", "cart-.*"));
+        seen.assertHas("warning | throttled |", "| yes");
+        seen.assertHas("Throttle ratio: cart");
     }
 
     /** Expands the rules' templates with a real Prometheus, and opens each link with Grafana's code for variables. */
@@ -175,6 +224,7 @@ class GrafanaLiveTest {
         Set<String> compared = new TreeSet<>();
         for (JsonNode alert : FiringDemo.alerts(directory, Rules.withDashboards(""))) {
             String[] link = alert.at("/annotations/dashboard_url").asString().split("\\?", -1);
+            assertTrue(link[1].endsWith("&from=now-24h&to=now"), link[1]);
             ObjectNode dashboard = json(link[0].substring("/d/".length()));
             JsonNode values = open(dashboard, link[1]).path("values");
             String namespace = values.path("namespace").asString();
@@ -190,7 +240,7 @@ class GrafanaLiveTest {
                 String pods = String.join("|", podsOf(namespace, workload, FIRST_SCRAPE));
                 Seen seen = drawOnLaptop(selected, view(FIRST_SCRAPE, namespace, pods));
                 // The culprit's limit follows its random use.
-                seen.assertHas(workload + " | ", workload.equals("indexer") ? "set limits.cpu to 1" : change.group());
+                seen.assertHas(workload + " | ", change.group(1), workload.equals("indexer") ? "00m" : change.group(2));
                 compared.add(workload);
             }
         }
@@ -210,39 +260,6 @@ class GrafanaLiveTest {
                 .replace("$__range", "1h")
                 .replace("$cluster", ".*");
         return RecordedWeek.query(prometheus, "query?time=" + time, query).findValuesAsString("pod");
-    }
-
-    @Test
-    void noTableAsksToRaiseAHarmlessLimit() throws Exception {
-        String ofWeb = json("kubepods-requests").toString().replace("$namespace", "web");
-        Seen seen = draw((ObjectNode) JSON.readTree(ofWeb), view(END, "", ""));
-        seen.assertHas("suggest-5d8c7b9f46-q4tzn", "200m");
-        assertFalse(seen.has(AUTH), seen::toString);
-    }
-
-    @Test
-    void theLabelsOfAnAlertCompleteItsFix() throws Exception {
-        long time = END + 20_000;
-        List<Sample> samples = new ArrayList<>(List.of(
-                alert("kubepods_alert", "go", 1, "limits.cpu", "option", "GOMAXPROCS=2"),
-                alert("kubepods_alert", "huge", 1, "limits.memory", "no_room", "true"),
-                alert("kubepods_alert", "equal", 1, "limits.cpu", "also", "requests.cpu"),
-                alert("kubepods_alert_recommended_cores", "equal", 0.4, "limits.cpu", "also", "requests.cpu")));
-        samples.addAll(without(name -> !name.matches("kubepods_(agent|node)_.*")));
-        RecordedDemo.writeScrape(samples, time, prometheus);
-
-        draw(json("kubepods-pod"), view(time, "shop", "go")).assertHas("| Set GOMAXPROCS=2.");
-        draw(json("kubepods-pod"), view(time, "shop", "huge")).assertHas("Use larger nodes");
-        draw(json("kubepods-pod"), view(time, "shop", "equal"))
-                .assertHas("| Raise limits.cpu and requests.cpu to 400m.");
-        Seen cluster = drawOnLaptop(json("kubepods-cluster"), view(time, "", ""));
-        Stream.of("| GOMAXPROCS=2", "| Use larger nodes", "| 400m for limits.cpu and requests.cpu")
-                .forEach(cluster::assertHas);
-    }
-
-    private static Sample alert(String metric, String name, double value, String setting, String label, String text) {
-        return sample(
-                metric, name, value, Map.of("alert", "problem", "workload", name, "setting", setting, label, text));
     }
 
     @Test
@@ -306,7 +323,7 @@ class GrafanaLiveTest {
     @Test
     void findsFaults() throws Exception {
         assertEquals(List.of("Table: cuts the column Pod"), faultsAfter("\"value\":390", "\"value\":300"));
-        assertEquals(List.of("Table: hides columns"), faultsAfter("\"value\":390", "\"value\":1200"));
+        assertEquals(List.of("Table: hides columns"), faultsAfter("\"value\":390", "\"value\":1500"));
         for (String part : List.of("topk", "organize", "custom.width")) {
             List<String> faults = faultsAfter(part, "no_" + part);
             assertTrue(faults.toString().startsWith("[Table: cannot be drawn"), part + ": " + faults);
@@ -315,106 +332,29 @@ class GrafanaLiveTest {
 
     private static List<String> faultsAfter(String text, String replacement) throws Exception {
         ObjectNode dashboard = json("kubepods-requests");
-        ObjectNode table = ((ObjectNode) dashboard.at("/panels/5")).put("title", "Table");
+        ObjectNode table = ((ObjectNode) dashboard.at("/panels/2")).put("title", "Table");
         dashboard.putArray("panels").add(JSON.readTree(table.toString().replace(text, replacement)));
         return draw(dashboard, crowded()).faults;
     }
 
-    /** Looks at each problem of the demo in the last scrape that has it. */
     @Test
-    void theFirstScreensNameEachWorkloadAndItsProblems() throws Exception {
-        String lastSeen = "max by (namespace, pod, container, problem) (max_over_time(timestamp(%s)[%ds:15s]))"
-                .formatted(PROBLEM, END - BEGIN);
-        Set<String> kinds = new TreeSet<>();
-        for (JsonNode series : RecordedWeek.query(prometheus, "query?time=" + END, lastSeen)) {
-            long time = Long.parseLong(series.at("/value/1").asString());
-            String pod = series.at("/metric/pod").asString();
-            String kind = series.at("/metric/problem").asString();
-            kinds.add(kind);
-            // The problems of all namespaces together need scrolling.
-            String namespace = series.at("/metric/namespace").asString();
-            String list = problemList("kubepods-cluster").toString().replace("$namespace", namespace);
-            draw((ObjectNode) JSON.readTree(list), view(time, "", ""))
-                    .assertHas("| " + workload(pod) + " | " + kind.replace('_', ' '));
-
-            Seen seen = draw(problemList("kubepods-pod"), view(time, namespace, pod));
-            seen.assertHas(series.at("/metric/container").asString(""), "| " + kind.replace('_', ' '));
-            assertFalse(seen.has("…"), seen::toString);
-        }
-        List<String> some = List.of("oom_killed", "memory_grows", "evicted", "throttled_in_bursts", "cpu_contention");
-        assertTrue(kinds.containsAll(some), kinds::toString);
-    }
-
-    @Test
-    void theClusterShowsTheWorstFirstAndWhatToDo() throws Exception {
-        Seen seen = draw(problemList("kubepods-cluster"), view(END, "", ""));
-        String first = seen.firstScreen.get(0);
-        assertTrue(
-                first.matches("critical . web . basket . OOM killed . – . 1 . 2 . \\d+ minutes . Look for a leak.*"),
-                first);
-        seen.assertHas("pricing", "Probe failed (suspected)");
-        assertFalse(seen.has("gateway"), "a healthy pod");
-        assertFalse(seen.has("…"), seen::toString);
-    }
-
-    @Test
-    void theClusterShowsTheDelayBesideItsProblem() throws Exception {
-        // Among all problems, the row is below the first screen.
-        String ofOnePod =
-                problemList("kubepods-cluster").toString().replace(PROBLEM + "{", PROBLEM + "{pod=~'search-.*', ");
-        draw((ObjectNode) JSON.readTree(ofOnePod), view(END, "", "")).assertHas("search", "Throttled", " s |");
-    }
-
-    @Test
-    void eachNewLimitIsThatOfAdviseOrLeftOut() throws Exception {
+    void eachNeededLimitIsThatOfAdvise() throws Exception {
         Seen seen = draw(json("kubepods-workloads"), view(END, "", ""));
 
         List<String> advised = new ArrayList<>();
         for (AdviceReport.Container each : last.advice().containers()) {
             each.settings().stream()
-                    .filter(limit -> limit.setting().startsWith("limits")
-                            && each.podSettings().isEmpty())
+                    .filter(limit -> limit.setting().startsWith("limits"))
                     .map(limit -> String.join(
-                            " | ",
-                            each.namespace(),
-                            workload(each.pod()),
-                            each.container(),
-                            limit.now(),
-                            limit.recommended()))
+                            " | ", workload(each.pod()), each.container(), limit.recommended(), limit.now()))
                     .forEach(row -> advised.add(row.replaceAll(" (\\d+)(?= |$)", " $1000m")));
         }
         List<String> shown = seen.firstScreen.stream()
-                .filter(row -> row.contains(" | ") && !row.contains("| – |"))
-                .map(row -> row.substring(0, row.lastIndexOf(" | ")))
+                .filter(row -> row.contains(" | "))
+                .map(row -> row.split(" \\| ", 3)[2])
                 .toList();
         assertTrue(shown.size() > 3 && advised.containsAll(shown), () -> shown + "\nis not in\n" + advised);
-        seen.assertHas("256Mi | 512Mi | Look for a leak first. kubectl kubepods advise Deployment/basket -n web");
-        seen.assertHas("invoices | render | 400m | – | Check the pod's limit.");
-        seen.assertHas("Memory to free: None yet");
-    }
-
-    @Test
-    void anOomKillNamesItsLimit() throws Exception {
-        draw(problemList("kubepods-pod"), view(END, "shop", LEAKING))
-                .assertHas("OOM killed | The container hit its own memory limit of 256Mi.");
-    }
-
-    @Test
-    void replicasShareARowAndCanBeSelectedTogether() throws Exception {
-        long time = END + 300;
-        List<Sample> samples = new ArrayList<>();
-        for (String pod : List.of("web-0", "web-1", "stray")) {
-            samples.add(sample(PROBLEM, pod, 1, Map.of("problem", "oom_killed", "severity", "critical")));
-            samples.add(sample("kubepods_container_terminations_total", pod, 20, Map.of("cause", "oom")));
-        }
-        samples.add(sample("kubepods_pod_info", "web-0", 1, Map.of("workload", "web")));
-        samples.add(sample("kubepods_pod_terminated_info", "web-1", 1, Map.of("workload", "web")));
-        RecordedDemo.writeScrape(samples, time, prometheus);
-
-        Seen seen = draw(problemList("kubepods-cluster"), view(time, "", ""));
-        seen.assertHas("web | OOM killed | 2 | 40 |");
-        seen.assertHas("stray | OOM killed | 1 | 20 |");
-        assertEquals(Set.of("web-0", "web-1"), Set.copyOf(podsOf(".*", "web", time)));
+        assertFalse(seen.has("| auth |"), "its throttling is harmless");
     }
 
     private static Sample sample(String metric, String pod, double value, Map<String, String> more) {
@@ -427,52 +367,8 @@ class GrafanaLiveTest {
         return pod.replaceFirst("-(\\d+|\\w+-\\w{5})$", "");
     }
 
-    @Test
-    void onlyADiagnosisWithoutProblemsLooksFine() throws Exception {
-        long healthy = END + 600;
-        long released = healthy + 600;
-        long down = released + 60;
-        long gone = down + 1_200;
-        RecordedDemo.writeScrape(without(name -> name.equals(PROBLEM)), healthy, prometheus);
-        RecordedDemo.writeScrape(without(Set.of(PROBLEM, DIAGNOSING)::contains), released, prometheus);
-        RecordedDemo.writeScrape(List.of(new Sample("up", Map.of(), 0)), down, prometheus);
-
-        for (String uid : List.of("kubepods-cluster", "kubepods-node", "kubepods-pod")) {
-            assertProblemList(uid, healthy, "No problem found");
-            assertProblemList(uid, released, "Not diagnosed");
-            assertProblemList(uid, down, uid.endsWith("pod") ? "No data" : "Agent down");
-            assertProblemList(uid, gone, "No data");
-        }
-        assertProblemList("kubepods-agent", released, "Exports no problems");
-        assertProblemList("kubepods-agent", down, "Does not answer");
-        draw(problemList("kubepods-pod"), view(healthy, "shop", LEAKING)).assertHas("over", "OOM killed");
-    }
-
-    private static void assertProblemList(String uid, long time, String text) throws Exception {
-        draw(problemList(uid), view(time, "payments", "gateway-78f5c6d8b4-9mzkc"))
-                .assertHas(text);
-    }
-
-    private static List<Sample> without(Predicate<String> name) {
-        return last.scrape().stream()
-                .filter(sample -> !name.test(sample.name()))
-                .toList();
-    }
-
     private static ObjectNode json(String uid) {
         return (ObjectNode) JSON.readTree(DASHBOARDS.resolve(uid + ".json"));
-    }
-
-    /** The list of problems, at the top. The other panels would only take time. */
-    private static ObjectNode problemList(String uid) {
-        ObjectNode dashboard = json(uid);
-        JsonNode first = dashboard.findParents("targets").stream()
-                .filter(panel -> panel.path("title").asString().startsWith("What is wrong"))
-                .findFirst()
-                .orElseThrow();
-        first.withObject("/gridPos").put("y", 0);
-        dashboard.putArray("panels").add(first);
-        return dashboard;
     }
 
     /** The namespace and the pod count only where a dashboard has no choice "All". */
@@ -519,7 +415,7 @@ class GrafanaLiveTest {
             return;
         }
         // The culprit's limit depends on the order in which the file system lists the cgroups.
-        String text = String.join("\n", seen.firstScreen).replaceAll("1\\d00m for", "1…00m for");
+        String text = String.join("\n", seen.firstScreen).replaceAll("(indexer.*)1\\d00m", "$11…00m");
         GoldenFile.check(documented.resolveSibling(name + ".txt"), text + "\n");
         if (GoldenFile.UPDATE) {
             ImageIO.write(withPalette(ImageIO.read(picture.toFile())), "png", documented.toFile());

@@ -9,7 +9,6 @@ import io.kubepods.dashboards.Dashboard;
 import io.kubepods.dashboards.Panel;
 import io.kubepods.dashboards.Query;
 import io.kubepods.dashboards.Variable;
-import io.kubepods.lab.Lab;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -35,23 +34,17 @@ import tools.jackson.databind.ObjectMapper;
 class PrometheusDashboardsLiveTest {
     /** Long enough for every rate, and for OOM kills in the demo. */
     private static final List<String> ENOUGH = List.of(
-            "sum(kubepods_container_oom_incidents_total) >= bool 1",
+            "sum(increase(kubepods_ooms_total[20s])) >= bool 1",
             "count(jvm_gc_pause_seconds_sum) >= bool 1",
             "count(workload_container:kubepods_memory_recommended_limit_bytes:max) >= bool 10",
             "max(count_over_time(workload_container:kubepods_recommendation_observed:group[1m])) >= bool 5");
 
     /** Queries that may have no result, with the reason. Each key is the beginning of "dashboard/panel/query name". */
     private static final Map<String, String> EMPTY = Map.of(
-            "kubepods-agent/What is wrong with the agents/", "the agent has no fault, unless the machine is busy",
+            "kubepods-agent/Open alerts about agents/", "the agent has no fault, unless the machine is busy",
             "kubepods-agent/Errors with the API server/", "the demo has no API server",
             "kubepods-agent/Errors on the node/", "nothing fails",
-            "kubepods-pod/Memory/pod's limit", "no pod has a memory limit of its own",
-            "kubepods-pod/Memory/whole pod", "no pod has a memory limit of its own",
-            "kubepods-pod/Threads/limit", "no container has many threads",
-            "kubepods-requests/Kernel files that do not match the spec/", "all files match",
-            "kubepods-workloads/CPU to free/", "savings need a day",
-            "kubepods-workloads/Memory to free/", "savings need a day",
-            "kubepods-workloads/Possible savings of ", "savings need a day");
+            "kubepods-requests/Kernel files that do not match the spec/", "all files match");
 
     private static final Pattern LEGEND_LABEL = Pattern.compile("\\{\\{(\\w+)}}");
 
@@ -62,11 +55,12 @@ class PrometheusDashboardsLiveTest {
     void everyQueryOfEveryDashboardHasData() throws Exception {
         Files.writeString(directory.resolve("rules.yml"), Rules.withoutIntervals());
         try (RunningJar demo = RunningJar.startWith("-Dkubepods.advice.seconds=15", "--demo");
-                RunningPrometheus prometheus =
-                        new RunningPrometheus(directory, RunningPrometheus.EACH_SECOND + """
+                RunningPrometheus prometheus = new RunningPrometheus(
+                        directory,
+                        RunningPrometheus.EACH_SECOND + """
                                 - {job_name: kubepods, static_configs: [{targets: ["127.0.0.1:%d"]}]}
-                            rule_files: [rules.yml]
-                            """.formatted(demo.port()))) {
+                            rule_files: [rules.yml, '%s']
+                            """.formatted(demo.port(), Rules.WORKLOADS.toAbsolutePath()))) {
             prometheus.awaitScrapes(30);
             for (String enough : ENOUGH) {
                 prometheus.await("1", enough);
@@ -109,44 +103,6 @@ class PrometheusDashboardsLiveTest {
         }
     }
 
-    @Test
-    void anAlertLeavesTheTableWhenItsRuleResolves() throws Exception {
-        Dashboard cluster = Dashboard.all().stream()
-                .filter(each -> each.uid().equals("kubepods-cluster"))
-                .findAny()
-                .orElseThrow();
-        Panel table = cluster.panels().stream()
-                .filter(each -> each.title().equals("Open alerts"))
-                .reduce((count, rows) -> rows)
-                .orElseThrow();
-        String rows = filledIn(
-                cluster.expand(table.queries().get(0).expression()),
-                Map.of("cluster", ".*", "namespace", ".*", "__range", "1h"));
-        Path test = Files.writeString(directory.resolve("test.yaml"), """
-                tests:
-                  - interval: 1m
-                    input_series:
-                      - {series: 'kubepods_alert{instance="a", alert="node_near_eviction"}', values: 1x5}
-                      - {series: 'kubepods_alert{instance="a", alert="node_cpu_contention"}', values: 1x5}
-                      - {series: 'kubepods_alert{instance="a", alert="oom", namespace="shop", workload="api"}', values: 1x5}
-                    promql_expr_test:
-                      - expr: &alerts 'count by (alert) (%s) and on (alert) last_over_time(kubepods_alert[1h])'
-                        eval_time: 9m
-                        exp_samples:
-                          - {labels: '{alert="node_near_eviction"}', value: 1}
-                          - {labels: '{alert="node_cpu_contention"}', value: 1}
-                          - {labels: '{alert="oom"}', value: 1}
-                      - expr: *alerts
-                        eval_time: 11m
-                        exp_samples:
-                          - {labels: '{alert="node_cpu_contention"}', value: 1}
-                          - {labels: '{alert="oom"}', value: 1}
-                      - {expr: *alerts, eval_time: 36m}
-                """.formatted(rows));
-
-        Lab.check(new ProcessBuilder("promtool", "test", "rules", test.toString()));
-    }
-
     /** Replaces the variables like Grafana: "All" by {@code .*}, others here by all possible values. */
     private static Map<String, String> variables(Dashboard dashboard, RunningPrometheus prometheus, String time)
             throws IOException, InterruptedException {
@@ -157,7 +113,9 @@ class PrometheusDashboardsLiveTest {
         variables.put("__range", "1m");
         for (Variable variable : dashboard.variables()) {
             List<String> values = answer(
-                            prometheus, "query?time=" + time + "&query=", filledIn(variable.expression(), variables))
+                            prometheus,
+                            "query?time=" + time + "&query=",
+                            filledIn(dashboard.expand(variable.expression()), variables))
                     .at("/data/result")
                     .findValuesAsString(variable.label());
             assertEquals(variable.name().equals("cluster"), values.isEmpty(), () -> "choices of " + variable);
@@ -167,8 +125,7 @@ class PrometheusDashboardsLiveTest {
     }
 
     private static String filledIn(String expression, Map<String, String> variables) {
-        // A second stands for a day. PrometheusWeekLiveTest has real days.
-        String filled = expression.replaceAll(":(15s|1m|4m)]", ":1s]").replaceAll(">= (86400|85800)", ">= 1");
+        String filled = expression.replace(":4m]", ":1s]");
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             filled = filled.replace("$" + variable.getKey(), variable.getValue());
         }

@@ -10,6 +10,7 @@ import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.RunningJar;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.dashboards.Dashboard;
+import io.kubepods.dashboards.Query;
 import io.kubepods.report.PodReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,16 +71,14 @@ class PrometheusDemoValuesLiveTest {
     /** Returns the setting and its amount by workload. */
     private static Map<String, String> rows(RunningPrometheus prometheus) throws IOException, InterruptedException {
         Dashboard cluster = Dashboard.all().get(0);
-        String query = cluster.expand(cluster.panels().get(4).queries().get(0).expression())
-                .replaceAll("\\$(cluster|namespace)", ".*")
-                .replace("$__range", "1h");
         Map<String, String> rows = new HashMap<>();
-        for (JsonNode row : RecordedWeek.query(prometheus, "query?", query)) {
-            String[] advice = row.at("/metric/advice").asString("").split(";", -1);
-            if (advice.length > 1) {
+        for (Query column : cluster.panels().get(4).queries().subList(1, 3)) {
+            for (JsonNode row : RecordedWeek.query(
+                    prometheus, "query?", cluster.expand(column.expression()).replaceAll("\\$\\w+", ".*"))) {
                 rows.put(
                         row.at("/metric/workload").asString(),
-                        advice[1] + " " + amount(advice[0] + (advice[1].endsWith("cpu") ? "m" : "Mi")));
+                        row.at("/metric/setting").asString() + " "
+                                + amount(row.at("/value/1").asString()));
             }
         }
         return rows;

@@ -1,7 +1,6 @@
 package io.kubepods.lab.prometheus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.Sources;
@@ -12,7 +11,6 @@ import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.DayNode;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.ServedCounters;
-import io.kubepods.dashboards.Dashboard;
 import io.kubepods.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,8 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Prometheus finds each OOM kill with {@code increase()}, and no other, if it scrapes every 15 s. The node's clock is simulated, and promtool
@@ -177,45 +173,6 @@ class PrometheusOomLiveTest {
                         && "api".equals(sample.labels().get("container")))
                 .map(Sample::value)
                 .toList();
-    }
-
-    /** The OOMs are at 595 s, between the scrapes 39 and 40. */
-    @ParameterizedTest
-    @CsvSource({
-        "before the first scrape,  _x40 1x100,  _x40 595x100, _x40 1x100,  1",
-        "three after a 0,          0x39 3x100,  _x40 595x100, 5x39 8x100,  3",
-        "three without a 0,        _x40 3x100,  _x40 595x100, 5x39 8x100,  3",
-        "three after older ones,   2x39 5x100,  9x39 595x100, 2x39 50x100, 3",
-        "older than Prometheus,    _x40 50x100, _x40 595x100, _x40 50x100, 1",
-        "after a reset,            50x39 1x100, 9x39 595x100, 50x39 1x100, 1"
-    })
-    void dashboardsCountOoms(String name, String counter, String times, String ofNode, int count) throws Exception {
-        String labels = "{namespace=\"shop\",pod=\"job\",container=\"work\",cause=\"container_limit\"}";
-        valuesOf.put("kubepods_container_oom_incidents_total" + labels, List.of(counter));
-        valuesOf.put(
-                "namespace_pod_container:kubepods_oom_incidents:nonzero" + labels,
-                List.of(counter.replaceFirst("^0x39", "_x40")));
-        valuesOf.put("kubepods_container_oom_last_timestamp_seconds" + labels, List.of(times));
-        valuesOf.put(
-                "kubepods_slice_oom_incidents_total{slice=\"kubepods\",cause=\"container_limit\"}", List.of(ofNode));
-        valuesOf.put("kubepods_node_info", List.of(ofNode.replaceAll("\\d+x", "1x")));
-        for (Dashboard dashboard : Dashboard.all()) {
-            dashboard.panels().stream()
-                    .map(panel -> panel.queries().get(0).expression())
-                    .filter(query -> query.contains("kubepods_container_oom_last_timestamp_seconds"))
-                    .filter(query -> !query.contains("kubepods_container_problem")) // it counts nothing
-                    .map(query -> dashboard
-                            .expand(query)
-                            .replace("$__interval_ms", "300000")
-                            .replaceAll("\\$__\\w+", "5m")
-                            .replaceAll("\\$\\w+", ".*"))
-                    .forEach(query -> expected.append("""
-                    - {expr: 'sum(%1$s)', eval_time: 11m, exp_samples: [{labels: '{}', value: %2$d}]}
-                    - {expr: 'sum(%1$s) > 0', eval_time: 20m, exp_samples: []}
-                    """.formatted(query, count)));
-        }
-        assertFalse(expected.isEmpty(), name);
-        assertPromtoolAgrees();
     }
 
     /** Without a state file, counts start again. Prometheus handles that as a counter reset. */

@@ -5,7 +5,6 @@ import static io.kubepods.lab.prometheus.RecordedWeek.WEEK;
 import static io.kubepods.lab.prometheus.RecordedWeek.query;
 import static io.kubepods.lab.prometheus.RecordedWeek.sample;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
@@ -42,7 +41,7 @@ import tools.jackson.databind.JsonNode;
  */
 class PrometheusWeekLiveTest {
     private static final int WORKLOADS = 50;
-    private static final String LOW_MEMORY = "Raise these memory limits";
+
     private static final List<String> CRON_JOBS = List.of("nightly", "once", "frequent");
     private static final int NODES = 20;
     private static final int SCRAPE_SECONDS = 3_600;
@@ -139,17 +138,11 @@ class PrometheusWeekLiveTest {
         try (RunningPrometheus prometheus = new RecordedWeek(directory).withRules(metrics)) {
             Map<String, JsonNode> advised = advise(
                     prometheus, workloads.stream().collect(Collectors.toMap(Workload::name, Workload::resources)));
-            Map<String, Double> cpuLimits = column(prometheus, "Raise these CPU limits", "New", "7d");
-            Map<String, Double> memoryLimits = column(prometheus, LOW_MEMORY, "New", "7d");
-            assertFalse(cpuLimits.isEmpty() || memoryLimits.isEmpty());
+
             for (Workload each : workloads) {
                 Workload patched = each.patched(Objects.requireNonNull(advised.get(each.name())));
                 changed.add(patched);
-                cpuLimits.remove(each.name(), patched.settings().cpuLimit());
-                memoryLimits.remove(each.name(), patched.settings().memoryLimit() * MIB);
             }
-            assertEquals(Map.of(), cpuLimits, "the dashboard differs from advise");
-            assertEquals(Map.of(), memoryLimits, "the dashboard differs from advise");
         }
         Result after = live(changed, null);
         System.out.println(
@@ -187,12 +180,12 @@ class PrometheusWeekLiveTest {
             sample(metrics, "container_memory_limit" + of + "\"small-0\"", 512, time);
         }
         try (RunningPrometheus prometheus = new RecordedWeek(directory).withRules(metrics)) {
-            assertEquals(Map.of("hungry", 1_000.0), column(prometheus, "Low memory requests", "Missing", "12h"));
-            assertEquals(Map.of("small", 900.0), column(prometheus, LOW_MEMORY, "New", "7d"));
-            assertEquals(Map.of(), column(prometheus, "Possible savings of memory", "To free", "12h"));
             assertEquals(
-                    Map.of("withheld", 1.0, "killed", 1.0), column(prometheus, "Withheld values", "Withheld", "7d"));
-            assertEquals(Map.of("daily", 3_100.0), column(prometheus, "Possible savings of memory", "To free", "7d"));
+                    -1_000.0,
+                    column(prometheus, "Memory requests", "Above the need", "12h")
+                            .get("hungry"));
+            assertEquals(Map.of("small", 900.0), column(prometheus, "Memory limits", "Need", "7d"));
+
             Map<String, String> resources = new HashMap<>();
             Stream.of("new", "hungry", "daily", "withheld", "raised", "nightly", "once", "frequent")
                     .forEach(name -> resources.put(name, "requests: {memory: 4k}"));
@@ -231,40 +224,7 @@ class PrometheusWeekLiveTest {
         try (RunningPrometheus prometheus = week.load(week.allRecorded(metrics).replaceAll(hourlySamples, ""))) {
             assertEquals(
                     Map.of("earlier", 3_100.0, "recent", 3_200.0),
-                    column(prometheus, "Possible savings of memory", "To free", "7d"));
-        }
-    }
-
-    /** Each workload has used two cores without a limit, and has had one of 380m since the last day. */
-    @Test
-    void aWorkloadThatAcceptsThrottlingIsNotAskedForMoreCpu() throws Exception {
-        StringBuilder metrics = new StringBuilder();
-        for (String name : List.of("worker", "server")) {
-            String pod = "{instance=\"n\",namespace=\"shop\",pod=\"" + name + "-0\"";
-            String workload = pod + ",workload_kind=\"Deployment\",workload=\"" + name + "\"";
-            String container = pod + ",container=\"c\"";
-            for (int hour = 0; hour < WEEK / SCRAPE_SECONDS; hour++) {
-                long time = BEGIN + (long) hour * SCRAPE_SECONDS;
-                boolean isLimited = hour >= 6 * 24;
-                sample(metrics, "pod_info" + workload, 1, time);
-                sample(metrics, "pod_recommendation_observed_seconds" + workload, 600, time);
-                sample(
-                        metrics,
-                        "pod_accepted" + pod + ",problem=\"throttled\"",
-                        isLimited && name.equals("worker") ? 1 : -1,
-                        time);
-                sample(metrics, "pod_cpu_request_cores" + pod, 0.25, time);
-                sample(metrics, "pod_cpu_recommended_request_cores" + pod, isLimited ? 0.25 : 2, time);
-                sample(metrics, "container_cpu_limit_cores" + container, isLimited ? 0.38 : -1, time);
-                sample(metrics, "container_cpu_recommended_limit_cores" + container, isLimited ? 0.38 : 2, time);
-            }
-        }
-
-        RecordedWeek week = new RecordedWeek(directory);
-        try (RunningPrometheus prometheus = week.load(metrics + week.allRecorded(metrics))) {
-            assertEquals(Map.of("server", 0.38), column(prometheus, "Raise these CPU limits", "Now", "7d"));
-            assertEquals(Map.of("server", 2.0), column(prometheus, "Raise these CPU limits", "New", "7d"));
-            assertEquals(Map.of("server", 1.75), column(prometheus, "Low CPU requests", "Missing", "7d"));
+                    column(prometheus, "Memory requests", "Above the need", "7d"));
         }
     }
 
@@ -394,7 +354,7 @@ class PrometheusWeekLiveTest {
             throws IOException, InterruptedException {
         String expression = Dashboard.all().stream()
                 .flatMap(dashboard -> dashboard.panels().stream()
-                        .filter(panel -> panel.title().equals(title))
+                        .filter(panel -> panel.title().startsWith(title))
                         .flatMap(panel -> panel.queries().stream())
                         .filter(query -> query.name().equals(name))
                         .map(query -> dashboard.expand(query.expression())))

@@ -30,7 +30,7 @@ import java.util.function.LongPredicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** Gives a Prometheus the first quarter of an hour of the demo, in simulated time: scrapes of the profile lean, and recorded series. */
+/** Gives a Prometheus the first quarter of an hour of the demo, in simulated time: scrapes of the profile lean, recorded series and ALERTS. */
 final class RecordedDemo {
     static final long BEGIN = Instant.parse("2026-01-01T03:07:30Z").getEpochSecond();
     static final long END = BEGIN + 15 * 60;
@@ -59,6 +59,15 @@ final class RecordedDemo {
     }
 
     static void recordRules(RunningPrometheus prometheus) throws IOException, InterruptedException {
+        for (JsonNode alert : Rules.all(Rules.WORKLOADS)) {
+            if (!alert.has("for")) {
+                alert.asObject()
+                        .put("record", "ALERTS")
+                        .put("expr", "(" + alert.path("expr").asString() + ") >= bool 0");
+                alert.withObject("labels").put("alertstate", "firing").set("alertname", alert.path("alert"));
+                record(alert, SCRAPE_SECONDS, prometheus);
+            }
+        }
         for (JsonNode group : new YAMLMapper().readTree(Rules.FILE).path("groups")) {
             long interval = Duration.parse("PT" + group.path("interval").asString("30s"))
                     .toSeconds();
@@ -100,6 +109,7 @@ final class RecordedDemo {
                 own.measure(node::tick);
                 if (isScraped.test(now.get())) {
                     samples = ServedCounters.read(all, Format.TEXT);
+                    scrapes.add(labels(new Sample("up", Map.of(), 1)), now.get(), 1);
                     samples.forEach(sample -> scrapes.add(labels(sample), now.get(), sample.value()));
                 }
                 demo.step(Duration.ofSeconds(1));

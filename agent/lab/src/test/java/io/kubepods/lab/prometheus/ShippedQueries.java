@@ -57,6 +57,18 @@ final class ShippedQueries {
         }
     }
 
+    private ShippedQueries() {}
+
+    /** The variables and the open panels of the cluster's dashboard. */
+    static ShippedQueries ofFirstScreen(@Nullable String commit) throws IOException, InterruptedException {
+        JsonNode dashboard = new ObjectMapper().readTree(read(commit, "dashboards/kubepods-cluster.json"));
+        dashboard.withArray("panels").removeIf(panel -> panel.has("panels"));
+        ShippedQueries queries = new ShippedQueries();
+        queries.intervals.putAll(new ShippedQueries(commit).intervals);
+        queries.addDashboard(dashboard);
+        return queries;
+    }
+
     List<Request> requests() {
         return requests;
     }
@@ -105,7 +117,11 @@ final class ShippedQueries {
                 String start = "query?time=" + Fleet.NOW + "&stats=all&query=";
                 requests.add(new Request(part, name, path(start, filledIn(result.group(1), variables), 0), 1));
             }
-            variables.put(name, variable.path("allValue").asString(Fleet.selected(name)));
+            boolean isHidden = variable.path("hide").asInt(0) == 2;
+            variables.put(
+                    name,
+                    variable.path("allValue")
+                            .asString(isHidden ? "(pod-10|pod-11|pod-12|pod-13|pod-14)" : Fleet.selected(name)));
         }
         // Folded rows count too, although Grafana loads them only when they are opened.
         for (JsonNode panel : Stream.of("/panels", "/annotations/list")

@@ -12,6 +12,7 @@ import io.kubepods.diagnosis.MemoryParts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Trigger;
+import io.kubepods.diagnosis.checks.runtime.HeapFixes;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.Resource;
@@ -72,11 +73,12 @@ public final class MemoryNearLimit implements Check {
             return Result.of(problem.evidence(
                     "Its " + bound.option() + " of " + limit(bound.bytes()) + " should keep it below the limit."));
         }
-        return Result.of(problem.severity(severity(share, facts))
+        problem.severity(severity(share, facts))
                 .evidence(parts(memory))
                 .fix(Raise.limit(Resource.MEMORY))
                 .lacks(Problem.MEMORY)
-                .chart(Problem.MEMORY));
+                .chart(Problem.MEMORY);
+        return Result.of(HeapFixes.fitIfTooLarge(problem, facts.measured()));
     }
 
     static double severity(double share, Facts facts) {

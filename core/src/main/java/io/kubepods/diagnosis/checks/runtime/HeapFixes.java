@@ -5,6 +5,7 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.measure.needs.Resource;
+import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.sizing.FirstEstimate;
@@ -62,6 +63,13 @@ public final class HeapFixes {
                 ? problem.then("If a script computes " + heap.option() + " from the limit, keep it at "
                         + heap.optionFor(heap.bytes(), limit) + ".")
                 : problem;
+    }
+
+    /** Replaces the fix of another problem if the container's heap does not fit its limit, so that both ask for the same. */
+    public static Problem.Builder fitIfTooLarge(Problem.Builder problem, Measurements container) {
+        Heap heap = container.runtimeOrUnknown().heap();
+        Long limit = container.memory().limitBytes();
+        return heap != null && limit != null && heap.isTooLargeFor(limit) ? fit(problem, heap, limit, false) : problem;
     }
 
     static Raise raise(long limit, long next) {
