@@ -7,11 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Another thread creates and removes containers as fast as it can, while the tree is walked. */
-@Tag("stress")
 class ChurnTest extends NodeScenario {
     private static final int CYCLES = 4_000;
     private static final int PODS = 5;

@@ -16,6 +16,7 @@ import io.kubepods.Seed;
 import io.kubepods.linux.kernel.Errno;
 import io.kubepods.linux.kernel.ErrorCounts;
 import io.kubepods.linux.kernel.ErrorCounts.Kind;
+import io.kubepods.linux.kernel.Inotify;
 import io.kubepods.linux.kernel.KernelDirectories;
 import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.linux.kernel.PosixFiles;
@@ -27,6 +28,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,6 +59,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
 
     private final List<String> listed = new ArrayList<>();
     private @Nullable Random shuffle;
+    private @Nullable Inotify inotify;
 
     private int list(KernelDirectory which, KernelDirectories.Subdirectory each) {
         String path = which.toString().substring(node.cgroupfs.toString().length());
@@ -83,7 +86,11 @@ class CgroupTreeTest implements CgroupTree.Listener {
             }
         }
         tree.refresh(true, 0);
+        if (inotify != null) {
+            inotify.close();
+        }
         assertEquals(Map.of(), present);
+        assertEquals(0, tree.watches().size());
         assertEquals(0, tree.size());
         assertEquals(0, tree.kubepodsTrees());
         assertEquals(0, tree.unknown());
@@ -159,6 +166,22 @@ class CgroupTreeTest implements CgroupTree.Listener {
         assertEquals(List.of("-" + CONTAINER + "/container", "-" + CONTAINER, "-" + POD), refreshed(false));
         assertEquals(List.of(), refreshed(false));
         assertEquals(CgroupName.Role.POD, at("/" + podPath(2)).role());
+    }
+
+    @Test
+    void aVanishedCgroupGivesItsWatchBack() throws IOException {
+        inotify = Objects.requireNonNull(Inotify.open().watches());
+        tree.watches().use(inotify);
+        node.cgroup(containerPath(1, 1));
+        tree.refresh(true, 0);
+        assertEquals(4, tree.watches().size());
+        int first = inotify.watch(at(POD).directory()); // the number of the existing watch
+
+        // The kernel keeps the watch of a moved directory, as it keeps that of a deleted cgroup.
+        Path moved = Files.move(node.cgroupfs.resolve(podPath(1)), directory.resolve("moved"));
+        tree.refresh(false, 0);
+        assertEquals(2, tree.watches().size());
+        assertNotEquals(first, inotify.watch(new KernelDirectory(moved)), "the kernel still has the watch");
     }
 
     @Test

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Uses a cgroup2 mount of this machine. Skipped if there is none with write access. */
+/** Creates a cgroup on this machine, so the plain build does not run it. Skipped without write access to a cgroup2 mount. */
+@Tag("long")
 class RealCgroupTest {
     private static final KernelFile.Name CPU_STAT = new KernelFile.Name("cpu.stat");
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.linux.cgroup.Value;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,24 @@ class ThrottleWindowTest {
         assertEquals(0, window.worst(), 1e-9, "60 s later it is not");
         assertEquals(0, window.ratio(), 1e-9);
         assertEquals(Double.NaN, window.waitMicros());
+    }
+
+    /** Idle seconds are not stored. So the ring has already wrapped around when it must grow. */
+    @Test
+    void keepsTheOrderOfTicksWhenItGrows() {
+        long[] periodsAt = new long[300];
+        long[] throttledAt = new long[periodsAt.length];
+        second(0, 0, 0);
+        for (int at = 0; at < periodsAt.length; at++) {
+            boolean isIdle = at < 150 && at % 6 != 0;
+            periodsAt[at] = isIdle ? 0 : 10;
+            throttledAt[at] = isIdle ? 0 : at % 11;
+            second(periodsAt[at], throttledAt[at], 0);
+            int from = Math.max(0, at - 59);
+            double expected = (double) Arrays.stream(throttledAt, from, at + 1).sum()
+                    / Arrays.stream(periodsAt, from, at + 1).sum();
+            assertEquals(expected, window.ratio(), 1e-9, "second " + at);
+        }
     }
 
     @Test
