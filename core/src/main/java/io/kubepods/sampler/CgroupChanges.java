@@ -3,6 +3,7 @@ package io.kubepods.sampler;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.CgroupTree;
+import io.kubepods.linux.cgroup.PodFacts;
 import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.PodState;
@@ -10,7 +11,7 @@ import io.kubepods.model.kubelet.Pod;
 import java.util.List;
 
 /** Finds new, renamed and removed cgroups, and tells each part about them. */
-final class CgroupChanges implements CgroupTree.Listener {
+final class CgroupChanges implements CgroupTree.Listener, PodFacts {
     /** How often cgroups outside the kubepods trees are listed. */
     private static final int TICKS_BETWEEN_SEARCHES = 10;
 
@@ -24,9 +25,13 @@ final class CgroupChanges implements CgroupTree.Listener {
 
     void walkTree(long now) {
         walkedAt = now;
-        boolean search = parts.tree.kubepodsTrees() == 0 || parts.tree.isPart() || ticksToSearch == 0;
-        ticksToSearch = search ? TICKS_BETWEEN_SEARCHES : ticksToSearch - 1;
-        parts.tree.refresh(search, now);
+        if (ticksToSearch == 0 || parts.tree.kubepodsTrees() == 0 || parts.tree.isListingIncomplete()) {
+            ticksToSearch = TICKS_BETWEEN_SEARCHES;
+            parts.tree.searchEverywhere(now);
+        } else {
+            ticksToSearch--;
+            parts.tree.refresh(now);
+        }
         updateNames();
         parts.namespaces.logProblems();
     }
@@ -62,13 +67,18 @@ final class CgroupChanges implements CgroupTree.Listener {
     }
 
     @Override
-    public boolean isAbandoned(CgroupName pod, KernelDirectory directory) {
+    public boolean isEmpty(KernelDirectory cgroup) {
+        return parts.cgroups.isEmpty(cgroup);
+    }
+
+    @Override
+    public boolean hasEnded(CgroupName pod) {
         String uid = pod.podUid();
         if (uid == null || parts.oomLedger.awaits(uid)) {
             return false;
         }
         Pod known = parts.pods.find(uid);
-        return (known == null || known.info().hasEnded()) && parts.cgroups.isEmpty(directory);
+        return known == null || known.info().hasEnded();
     }
 
     @Override

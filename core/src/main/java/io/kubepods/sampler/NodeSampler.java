@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Has the lock and the tick. Reads a few files in each {@link #tick}, and all files for a {@link #sample}.
+ * Reads the node's cgroups, and keeps the model that scrapes export. Reads a few files in each {@link #tick}, and all files for a {@link #sample}.
  *
  * <p>Its lock is the only one of the read path. Both a tick and a reader of the model hold it, so that all values are from the same
  * moment.
@@ -80,7 +80,7 @@ public final class NodeSampler implements AutoCloseable {
     public synchronized void tick() {
         long now = parts.clock.getAsLong();
         parts.changes.walkTree(now);
-        if (parts.tree.isPart() && !parts.oomLedger.hasStarted()) {
+        if (parts.tree.isListingIncomplete() && !parts.oomLedger.hasStarted()) {
             return;
         }
         parts.readers.tick(now);
@@ -130,7 +130,7 @@ public final class NodeSampler implements AutoCloseable {
     private void readAll(long now) {
         parts.changes.walkTree(now);
         if (!parts.readers.scrapes().readAll(now)) {
-            parts.tree.refresh(true, now); // a cgroup was removed during the read
+            parts.tree.searchEverywhere(now); // a cgroup was removed during the read
         }
         parts.changes.updateNames();
         parts.readers.scrapes().readFormerSandboxes();

@@ -63,7 +63,7 @@ final class Parts {
         ValueReader values = new ValueReader(files, readErrors, malformed);
         cgroups = new CgroupReader(files, readErrors, malformed);
         changes = new CgroupChanges(this);
-        tree = new CgroupTree(directories, cgroupfs, readErrors, room, changes);
+        tree = new CgroupTree(directories, cgroupfs, readErrors, room, changes, changes);
         readers = new Readers(posix, values, cgroups, directories, procfs, tree);
         model = readers.model();
         terminations = new Terminations(model, readers.memories(), readers.oomHandlers(), pods);
@@ -82,7 +82,7 @@ final class Parts {
                 tree.kubepodsTrees(),
                 tree.unknown(),
                 model.unnamed(),
-                tree.cappedPods(),
+                tree.podsWithTooManyChildren(),
                 readers.processes().cappedContainers(),
                 room.leftOut(),
                 model.podsQosMismatched(),

@@ -5,10 +5,8 @@ import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.Recheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,93 +14,59 @@ import org.jspecify.annotations.Nullable;
  * new object.
  */
 public final class Cgroup {
-    private static final long[] NONE = {};
     private static final long UNKNOWN_TIME = Long.MAX_VALUE;
+    private static final int UNWATCHED = 0;
 
-    final KernelDirectory directory;
-    final Recheck recheck;
-    final List<Cgroup> children = new ArrayList<>();
+    /** How well the known children match the directory. */
+    private enum Listing {
+        /** No listing has succeeded yet. */
+        NEVER,
+        /** A child may have been created or deleted since the last listing. */
+        STALE,
+        /** The cgroup is watched, and inotify has reported no such change. */
+        CURRENT
+    }
+
+    private final KernelDirectory directory;
     private final @Nullable Cgroup parent;
     private final CgroupName name;
     private final long id;
-    private final CgroupSample sample = new CgroupSample();
     private final boolean seenFromBirth;
     private final boolean wasAbandoned;
-    /** Set while the parent is listed, if the cgroup still exists. */
-    boolean seen = true;
-    /** How often this cgroup was listed. */
-    int listed;
-    /** True after the first successful listing. */
-    boolean known;
-    /** True for a pod with more children than are read. */
-    boolean isCapped;
-    /** The number of children that were left out in the last listing. */
-    int leftOut;
+    private final CgroupSample sample = new CgroupSample();
+    private final Recheck sampleCheck;
+    private final List<Cgroup> children = new ArrayList<>();
+    private final LeftOutChildren leftOut = new LeftOutChildren();
 
-    /** Ids of child cgroups that are not read because their pods are deleted, or to make room ({@link DeadCgroups}); sorted. */
-    long[] abandoned = NONE;
+    private Listing listing = Listing.NEVER;
+    private int listingCount;
 
-    /** The highest id of a child that was left out as dead. If such a child is read again, it is not new. */
-    long newestDead = -1;
+    /** The number of its inotify watch. */
+    private int watch = UNWATCHED;
 
-    /** True if the last search found this pod's cgroup abandoned, which it has been since {@link #abandonedSince}. */
-    boolean seemsAbandoned;
-
-    long abandonedSince;
+    private boolean hasPidsEvent;
 
     /** In seconds since 1970; 0 until it was looked up. */
     private long createdAt;
 
-    static final int UNWATCHED = 0;
-    /** The number of its inotify watch. */
-    int watch = UNWATCHED;
-    /** True if it is watched, and no child was created or deleted since it was listed. */
-    boolean isListed;
-
-    boolean hasPidsEvent;
-
-    /** True while {@link CgroupWatches} has a write that was not passed on. */
-    boolean isWritten;
-
-    private Cgroup(
-            KernelDirectory directory, @Nullable Cgroup parent, CgroupName name, long id, boolean seenFromBirth) {
+    private Cgroup(KernelDirectory directory, @Nullable Cgroup parent, CgroupName name, long id) {
         this.directory = directory;
         this.parent = parent;
         this.name = name;
         this.id = id;
-        recheck = new Recheck(id);
-        this.seenFromBirth = seenFromBirth;
-        wasAbandoned = parent != null && parent.isAbandoned(id);
+        sampleCheck = new Recheck(id);
+        seenFromBirth =
+                parent != null && (parent.wasListed() || parent.seenFromBirth) && !parent.leftOut.mayHaveIncluded(id);
+        wasAbandoned = parent != null && parent.leftOut.isAbandoned(id);
     }
 
     public static Cgroup root(KernelDirectory directory) {
-        return new Cgroup(directory, null, CgroupName.OUTSIDE, 0, false);
+        return new Cgroup(directory, null, CgroupName.OUTSIDE, 0);
     }
 
-    /** For a cgroup inside a container, which the tree does not hold. So nothing would close its directory. */
+    /** Returns a cgroup that the tree does not hold, such as one inside a container. Its directory is not kept open. */
     public Cgroup child(String childName, long inode) {
-        return child(childName, name.child(childName), inode, false);
-    }
-
-    /** There may be thousands of cgroups outside the pods. They are listed rarely, and not kept open. */
-    Cgroup child(String childName, CgroupName named, long inode) {
-        return child(childName, named, inode, named.role().isWatched());
-    }
-
-    private Cgroup child(String childName, CgroupName named, long inode, boolean isKept) {
-        KernelDirectory below = isKept ? directory.child(childName) : directory.passing(childName);
-        boolean isNew = (known || seenFromBirth) && !hasLeftOutChildren() && !isAbandoned(inode) && inode > newestDead;
-        return new Cgroup(below, this, named, inode, isNew);
-    }
-
-    boolean isAbandoned(long inode) {
-        return Arrays.binarySearch(abandoned, inode) >= 0;
-    }
-
-    void abandon(Cgroup child) {
-        abandoned = LongStream.concat(LongStream.of(abandoned), LongStream.of(child.id))
-                .sorted()
-                .toArray();
+        return new Cgroup(directory.passing(childName), this, name.child(childName), inode);
     }
 
     /** True if it had no process when it was last read. */
@@ -110,13 +74,14 @@ public final class Cgroup {
         return sample.cgroupEvents(CgroupEvents.POPULATED) == 0;
     }
 
-    /** True if some children are not read, because there are too many. */
+    /** True if children that may be running are left out, because there are too many or the heap is full. */
     public boolean hasLeftOutChildren() {
-        return leftOut > 0 || isCapped;
+        return leftOut.mayBeRunning();
     }
 
+    /** True if children without processes are left out. */
     public boolean hasAbandonedChildren() {
-        return abandoned.length > 0;
+        return leftOut.hasAbandoned();
     }
 
     public CgroupName name() {
@@ -140,7 +105,7 @@ public final class Cgroup {
         return seenFromBirth;
     }
 
-    /** True if it is read again after it was taken for abandoned. */
+    /** True if it was left out as abandoned, and has returned to the tree. */
     public boolean wasAbandoned() {
         return wasAbandoned;
     }
@@ -226,8 +191,7 @@ public final class Cgroup {
 
     /** True if the last read of memory.events found new events or failed. */
     public boolean hasNewEvents() {
-        InterfaceFile events = sample.value(CgroupFile.MEMORY_EVENTS);
-        return events.knownAt == InterfaceFile.NEVER || events.knownAt == events.changedAt;
+        return sample.value(CgroupFile.MEMORY_EVENTS).mayHaveJustRisen();
     }
 
     /** True if inotify has reported a change of pids.events since {@link #clearPidsEvent}. */
@@ -252,11 +216,95 @@ public final class Cgroup {
                 return Double.NaN;
             }
             double cores = at.sample.cpuMax().cores();
-            if (!(least <= cores)) {
-                least = Double.isNaN(cores) ? least : cores;
+            if (Double.isNaN(least) || cores < least) {
+                least = cores;
             }
         }
         return least;
+    }
+
+    /** Lets all values of the sample expire every five minutes, in case a change was missed. */
+    void expireSampleIfOld(long now) {
+        if (sampleCheck.isDue(Recheck.FIVE_MINUTES, now)) {
+            sample.expire();
+        }
+    }
+
+    // For CgroupTree. Unlike children(), the next two methods allocate nothing.
+
+    int childCount() {
+        return children.size();
+    }
+
+    Cgroup childAt(int index) {
+        return children.get(index);
+    }
+
+    /** Only watched cgroups keep their directory open. There may be thousands of others, which are listed rarely. */
+    Cgroup addChild(String childName, CgroupName parsed, long inode) {
+        KernelDirectory below = parsed.role().isWatched() ? directory.child(childName) : directory.passing(childName);
+        Cgroup child = new Cgroup(below, this, parsed, inode);
+        children.add(child);
+        return child;
+    }
+
+    void removeChild(Cgroup child) {
+        children.remove(child);
+    }
+
+    void removeChildren() {
+        children.clear();
+    }
+
+    LeftOutChildren leftOut() {
+        return leftOut;
+    }
+
+    void listingStarted() {
+        listingCount++;
+        markStale();
+    }
+
+    /** The listing stays stale if the next one may have room for a child that was left out. */
+    void listingSucceeded() {
+        boolean mayHaveRoom =
+                leftOut.beyondHeap() > 0 || (leftOut.hasTooMany() && children.size() < NewSubdirectories.MAX_CHILDREN);
+        listing = isWatched() && !mayHaveRoom ? Listing.CURRENT : Listing.STALE;
+    }
+
+    /** Makes the next walk list this cgroup. */
+    void markStale() {
+        if (listing == Listing.CURRENT) {
+            listing = Listing.STALE;
+        }
+    }
+
+    boolean wasListed() {
+        return listing != Listing.NEVER;
+    }
+
+    boolean isListingCurrent() {
+        return listing == Listing.CURRENT;
+    }
+
+    /** Includes the listings that failed. */
+    int listingCount() {
+        return listingCount;
+    }
+
+    void watchStarted(int number) {
+        watch = number;
+    }
+
+    /** Returns the number that the watch had. */
+    int endWatch() {
+        int number = watch;
+        watch = UNWATCHED;
+        return number;
+    }
+
+    void pidsEventReported() {
+        hasPidsEvent = true;
     }
 
     boolean isNamed(byte[] names, int from, int to, long inode) {

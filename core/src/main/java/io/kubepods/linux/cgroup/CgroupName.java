@@ -2,6 +2,7 @@ package io.kubepods.linux.cgroup;
 
 import io.kubepods.model.kubelet.QosClass;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,7 +10,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The role of a cgroup, parsed from its directory name and its parent's role. Knows the levels of a kubepods tree as the kubelet's
+ * The role of a cgroup, parsed from its directory name and its parent's role:
+ *
+ * <pre>
+ * kubepods.slice                        KUBEPODS
+ *   kubepods-burstable.slice            QOS
+ *     kubepods-burstable-podUID.slice   POD
+ *       cri-containerd-ID.scope         CONTAINER
+ * </pre>
+ *
+ * <p>Knows the levels of a kubepods tree as the kubelet's
  * systemd and cgroupfs drivers name them (pkg/kubelet/cm/cgroup_manager_linux.go), and containers as containerd, CRI-O, cri-dockerd and
  * Kata name them. A tree may have any depth and prefix: it begins at a directory called {@code kubepods}, {@code kubepods.slice} or
  * {@code …-kubepods.slice}.
@@ -66,19 +76,30 @@ public record CgroupName(
         }
     }
 
-    static final CgroupName OUTSIDE = new CgroupName(Role.OUTSIDE, null, false, null, null, null);
-    private static final CgroupName KUBEPODS = new CgroupName(Role.KUBEPODS, null, false, null, null, null);
-    private static final CgroupName RUNTIME = new CgroupName(Role.RUNTIME, null, false, null, null, null);
-    static final CgroupName DROPPED_SANDBOX = new CgroupName(Role.RUNTIME, null, false, null, "crio", null);
-    private static final CgroupName UNKNOWN = new CgroupName(Role.UNKNOWN, null, false, null, null, null);
-    private static final CgroupName NESTED = new CgroupName(Role.NESTED, null, false, null, null, null);
+    static final CgroupName OUTSIDE = of(Role.OUTSIDE);
+    private static final CgroupName KUBEPODS = of(Role.KUBEPODS);
+    private static final CgroupName RUNTIME = of(Role.RUNTIME);
+    private static final CgroupName UNKNOWN = of(Role.UNKNOWN);
+    private static final CgroupName NESTED = of(Role.NESTED);
 
+    /** The empty directory that CRI-O creates for a sandbox without a process. Its name lacks {@code .scope}. */
+    static final CgroupName DROPPED_SANDBOX = new CgroupName(Role.RUNTIME, null, false, null, "crio", null);
+
+    /** Matches {@code kubepods-burstable.slice} and {@code burstable}. Group 1 is the QoS class. */
     private static final Pattern QOS_SLICE =
             Pattern.compile("(?:(?:.+-)?kubepods-)?(burstable|besteffort)(?:\\.slice)?");
+
+    /** Matches {@code kubepods-burstable-podUID.slice} and {@code podUID}. The groups are the QoS class and the uid. */
     private static final Pattern POD = Pattern.compile("(?:(?:.+-)?kubepods(?:-(burstable|besteffort))?-)?"
             + "pod([0-9a-f]{8}(?:[-_][0-9a-f]{4}){3}[-_][0-9a-f]{12}|[0-9a-f]{32})(?:\\.slice)?");
+
+    /** Matches {@code cri-containerd-ID.scope} and {@code ID}. The groups are the runtime, the id and the suffix. */
     private static final Pattern CONTAINER =
             Pattern.compile("(?:(cri-containerd|crio|docker|libpod|kata)[-_])?([0-9a-f]{64})(\\.scope)?");
+
+    private static CgroupName of(Role role) {
+        return new CgroupName(role, null, false, null, null, null);
+    }
 
     /** Parses the name of a directory directly below this one. */
     CgroupName child(String name) {
@@ -166,10 +187,10 @@ public record CgroupName(
         if (!matcher.matches()) {
             return otherwise;
         }
-        String inName = matcher.group(1);
-        QosClass ofPod = inName != null ? qosClass(inName) : qos != null ? qos : QosClass.GUARANTEED;
-        return new CgroupName(
-                Role.POD, ofPod, name.endsWith(".slice"), matcher.group(2).replace('_', '-'), null, null);
+        QosClass ofSlice = Objects.requireNonNullElse(qos, QosClass.GUARANTEED);
+        QosClass ofPod = matcher.group(1) == null ? ofSlice : qosClass(matcher.group(1));
+        String uid = matcher.group(2).replace('_', '-');
+        return new CgroupName(Role.POD, ofPod, name.endsWith(".slice"), uid, null, null);
     }
 
     private CgroupName inPod(String name) {
@@ -186,7 +207,7 @@ public record CgroupName(
     }
 
     private CgroupName container(@Nullable String prefix, String id) {
-        String byPrefix = prefix == null ? "" : prefix.equals("cri-containerd") ? "containerd" : prefix;
+        String byPrefix = "cri-containerd".equals(prefix) ? "containerd" : Objects.requireNonNullElse(prefix, "");
         return new CgroupName(Role.CONTAINER, qos, systemd, podUid, byPrefix, id);
     }
 

@@ -5,7 +5,6 @@ import io.kubepods.linux.kernel.ErrorCounts;
 import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.KernelFiles;
-import io.kubepods.linux.kernel.Recheck;
 import io.kubepods.linux.kernel.ValueReader;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,7 +12,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Reads the files of cgroups into their samples. Meaning of each errno:
+ * Reads the files of cgroups into their samples. {@link #read(Cgroup, CgroupFile[], long)} skips a file that cannot have changed, by its
+ * {@linkplain CgroupFile.RereadWhen rule}. A failed read throws nothing, and its errno has this meaning:
  *
  * <ul>
  *   <li>ENOENT: the controller or the kernel feature is missing, or the cgroup was deleted. Not an error.
@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 public final class CgroupReader {
     private static final KernelFile.Name CGROUP_PROCS = new KernelFile.Name("cgroup.procs");
     private static final CgroupFile[] FILES = CgroupFile.values();
-    private static final long NO_COUNT = -1;
 
     /** io.stat has about 100 bytes for each disk, so this is enough for 10,000 volumes. */
     private static final int MAX_TEXT_BYTES = 1 << 20;
@@ -35,28 +34,26 @@ public final class CgroupReader {
     private final ErrorCounts readErrors;
     private final ErrorCounts malformed;
     private byte[] text = new byte[64 * 1024];
-    /** Has the files that never stay open, which are the same objects for all cgroups. */
+
+    /** Holds the file objects that never stay open. All cgroups share them. */
     private final CgroupSample shared = new CgroupSample();
 
-    private final int[] unknownKeys = new int[FILES.length];
-    /** For each file: how often it was read, and the total time. */
+    // The totals, by the file's ordinal.
     private final long[] reads = new long[FILES.length];
-
     private final long[] nanos = new long[FILES.length];
+    private final int[] unknownKeys = new int[FILES.length];
+
+    /** Numbers the reads of all files, to tell which of two values is newer. */
+    private long readNumber;
+
     private boolean parentCountsEvents = true;
     private boolean hasSwap = true;
-    private long readings;
     private Consumer<Cgroup> onNewEvents = cgroup -> {};
 
     public CgroupReader(KernelFiles files, ErrorCounts readErrors, ErrorCounts malformed) {
         this.files = files;
         this.readErrors = readErrors;
         this.malformed = malformed;
-    }
-
-    /** @param has true if memory.events does not include descendants (mount option memory_localevents) */
-    public void hasLocalEvents(boolean has) {
-        parentCountsEvents = !has;
     }
 
     /**
@@ -66,24 +63,90 @@ public final class CgroupReader {
      * @return false if the cgroup was deleted meanwhile; then only the settings in its sample may be used
      */
     public boolean read(Cgroup cgroup, CgroupFile[] which, long now) {
-        if (cgroup.recheck.isDue(Recheck.FIVE_MINUTES, now)) {
-            cgroup.sample().expire();
-        }
-        boolean there = true;
+        cgroup.expireSampleIfOld(now);
+        boolean exists = true;
         for (CgroupFile file : which) {
-            if (isKnown(cgroup, file)) {
+            InterfaceFile value = cgroup.sample().value(file);
+            if (isUnchanged(cgroup, file, value)) {
+                value.confirm(++readNumber);
                 continue;
             }
-            boolean found = read(cgroup, file, now);
+            boolean isFound = readFile(cgroup, file, now);
             if (file == CgroupFile.MEMORY_EVENTS && cgroup.hasNewEvents()) {
                 onNewEvents.accept(cgroup);
             }
-            boolean inEveryCgroup = file == CgroupFile.CPU_STAT || file == CgroupFile.CGROUP_EVENTS;
-            if (inEveryCgroup && !found) {
-                there &= isThere(cgroup, now);
+            boolean isInEveryCgroup = file == CgroupFile.CPU_STAT || file == CgroupFile.CGROUP_EVENTS;
+            if (isInEveryCgroup && !isFound) {
+                exists &= exists(cgroup, now);
             }
         }
-        return there;
+        return exists;
+    }
+
+    /** True if the file is known to be unchanged since it was last read. */
+    private boolean isUnchanged(Cgroup cgroup, CgroupFile which, InterfaceFile value) {
+        if (!value.isFresh()) {
+            return false;
+        }
+        CgroupSample sample = cgroup.sample();
+        return switch (which.rereadWhen) {
+            case ALWAYS -> false;
+            case WRITTEN -> cgroup.isWatched();
+            case PARENT_CHANGED ->
+                isUnchangedInParent(cgroup, which, value)
+                        && !(value instanceof Pressure pressure && pressure.mayFall());
+            case MEMORY_EVENTS_CHANGED -> sample.value(CgroupFile.MEMORY_EVENTS).isUnchangedSince(value);
+            case CPU_LIMIT_EXISTS -> Double.isNaN(cgroup.leastCpuLimit());
+            case NO_TASKS ->
+                sample.cgroupEvents(CgroupEvents.POPULATED) == 1 && sample.single(CgroupFile.PIDS_CURRENT) > 0;
+            case SWAP_EXISTS -> !hasSwap && sample.single(which) == 0;
+        };
+    }
+
+    private boolean isUnchangedInParent(Cgroup cgroup, CgroupFile which, InterfaceFile value) {
+        Cgroup parent = cgroup.parent();
+        return parentCountsEvents
+                && parent != null
+                && parent.role() != CgroupName.Role.OUTSIDE
+                && parent.sample().value(which).isUnchangedSince(value);
+    }
+
+    /** Reads and parses one file. Returns false if it is missing. */
+    private boolean readFile(Cgroup cgroup, CgroupFile which, long now) {
+        KernelFile file = file(cgroup, which);
+        int length = readText(file, which);
+        if (length < 0) {
+            return handleError(cgroup, which, -length, now);
+        }
+        InterfaceFile value = cgroup.sample().value(which);
+        boolean tracksRises = which.rereadWhen == CgroupFile.RereadWhen.PARENT_CHANGED;
+        if (!value.update(text, length, ++readNumber, tracksRises)) {
+            malformed.count(file.name(), "malformed", file, now);
+        }
+        unknownKeys[which.ordinal()] = Math.max(unknownKeys[which.ordinal()], value.unknownKeys());
+        return true;
+    }
+
+    /** Applies the meaning of an errno. Returns false if the file is missing. */
+    private boolean handleError(Cgroup cgroup, CgroupFile which, int errno, long now) {
+        InterfaceFile value = cgroup.sample().value(which);
+        boolean isMissing = errno == Errno.ENOENT || errno == Errno.ENODEV;
+        boolean isPsiOff = errno == Errno.EOPNOTSUPP && value instanceof Pressure;
+        if (!isMissing && !isPsiOff) {
+            value.clear();
+            value.markFailed();
+            readErrors.count(which.fileName(), Errno.name(errno), file(cgroup, which), now);
+            return true;
+        }
+        value.markMissing();
+        if (hasSetting(cgroup.sample(), which) && !exists(cgroup, now)) {
+            return false; // the last limits of a deleted cgroup explain its end
+        }
+        value.clear();
+        if (errno == Errno.ENOENT && which.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {
+            value.confirm(++readNumber); // it appears only if the controller is enabled in the parent, which is watched
+        }
+        return !isMissing;
     }
 
     /** Reads files of both levels of a container. Returns false if one was deleted meanwhile. */
@@ -102,50 +165,11 @@ public final class CgroupReader {
         return areThere;
     }
 
-    /** True if no process is left in the cgroup and below. False if that is unknown. */
-    public boolean isEmpty(KernelDirectory cgroup) {
-        int length = files.read(shared.file(cgroup, CgroupFile.CGROUP_EVENTS).in(cgroup), 0, text);
-        return length > 0
-                && shared.value(CgroupFile.CGROUP_EVENTS).parse(text, length)
-                && shared.cgroupEvents(CgroupEvents.POPULATED) == 0;
-    }
-
-    public void hasSwap(boolean has) {
-        hasSwap = has;
-    }
-
-    /** False if the machine has no swap space, or the cgroup is known to get none. */
-    public boolean maySwap(Cgroup cgroup) {
-        return hasSwap && cgroup.sample().single(CgroupFile.MEMORY_SWAP_MAX) != 0;
-    }
-
-    /** @param unknownKeys the highest number of unknown keys that the file had in any cgroup */
-    public record Totals(long reads, long nanos, int unknownKeys) {}
-
-    /** For each file: how often it was read in all cgroups together, and the time for opening, reading and closing it. */
-    public Map<CgroupFile, Totals> totals() {
-        Map<CgroupFile, Totals> totals = new EnumMap<>(CgroupFile.class);
-        for (int i = 0; i < FILES.length; i++) {
-            totals.put(FILES[i], new Totals(reads[i], nanos[i], unknownKeys[i]));
-        }
-        return totals;
-    }
-
-    /** How often a file was read, in all cgroups together. */
-    public long reads(CgroupFile file) {
-        return reads[file.ordinal()];
-    }
-
-    /** @param listener gets each cgroup whose memory.events had new events or could not be read */
-    public void onNewEvents(Consumer<Cgroup> listener) {
-        onNewEvents = listener;
-    }
-
     /** Reads files that are assumed to be unchanged only if they were never read, or have reached their longest age. */
     public void readIfOld(Cgroup cgroup, CgroupFile[] which, long now) {
         for (CgroupFile file : which) {
-            if (!isValid(cgroup.sample().value(file))) {
-                read(cgroup, file, now);
+            if (!cgroup.sample().value(file).isFresh()) {
+                readFile(cgroup, file, now);
             }
         }
     }
@@ -154,15 +178,15 @@ public final class CgroupReader {
     public void readLocalEvents(Cgroup cgroup, long now) {
         InterfaceFile all = cgroup.sample().value(CgroupFile.MEMORY_EVENTS);
         InterfaceFile local = cgroup.sample().value(CgroupFile.MEMORY_EVENTS_LOCAL);
-        if (!isValid(local) || all.knownAt == InterfaceFile.NEVER || all.changedAt > local.knownAt) {
-            read(cgroup, CgroupFile.MEMORY_EVENTS_LOCAL, now);
+        if (!local.isFresh() || all.mayHaveRisenSince(local)) {
+            readFile(cgroup, CgroupFile.MEMORY_EVENTS_LOCAL, now);
         }
     }
 
     /** Reads the given files even if they are known to be unchanged. */
     public void readAnew(Cgroup cgroup, CgroupFile[] which, long now) {
         for (CgroupFile file : which) {
-            read(cgroup, file, now);
+            readFile(cgroup, file, now);
         }
     }
 
@@ -194,51 +218,59 @@ public final class CgroupReader {
         return complete;
     }
 
-    /** True if the file is known to be unchanged since it was last read. */
-    private boolean isKnown(Cgroup cgroup, CgroupFile which) {
-        InterfaceFile value = cgroup.sample().value(which);
-        boolean isKnown = isValid(value)
-                && isUnchanged(cgroup, which, value)
-                && !(value instanceof Pressure pressure && pressure.mayFall());
-        if (isKnown) {
-            value.knownAt = ++readings;
+    /** True if no process is left in the cgroup and below. False if that is unknown. */
+    public boolean isEmpty(KernelDirectory cgroup) {
+        int length = files.read(sharedFile(cgroup, CgroupFile.CGROUP_EVENTS), 0, text);
+        return length > 0
+                && shared.value(CgroupFile.CGROUP_EVENTS).parse(text, length)
+                && shared.cgroupEvents(CgroupEvents.POPULATED) == 0;
+    }
+
+    /** @param hasLocalEvents true if memory.events does not include descendants (mount option memory_localevents) */
+    public void mountOptionsRead(boolean hasLocalEvents) {
+        parentCountsEvents = !hasLocalEvents;
+    }
+
+    /** @param bytes the machine's swap space */
+    public void swapSizeRead(long bytes) {
+        hasSwap = bytes != 0;
+    }
+
+    /** False if the machine has no swap space, or the cgroup is known to get none. */
+    public boolean maySwap(Cgroup cgroup) {
+        return hasSwap && cgroup.sample().single(CgroupFile.MEMORY_SWAP_MAX) != 0;
+    }
+
+    /** @param unknownKeys the highest number of unknown keys that the file had in any cgroup */
+    public record Totals(long reads, long nanos, int unknownKeys) {}
+
+    /** For each file: how often it was read in all cgroups together, and the time for opening, reading and closing it. */
+    public Map<CgroupFile, Totals> totals() {
+        Map<CgroupFile, Totals> totals = new EnumMap<>(CgroupFile.class);
+        for (int i = 0; i < FILES.length; i++) {
+            totals.put(FILES[i], new Totals(reads[i], nanos[i], unknownKeys[i]));
         }
-        return isKnown;
+        return totals;
     }
 
-    private static boolean isValid(InterfaceFile value) {
-        return value.knownAt != InterfaceFile.NEVER && !value.isExpired;
+    /** How often a file was read, in all cgroups together. */
+    public long reads(CgroupFile file) {
+        return reads[file.ordinal()];
     }
 
-    private boolean isUnchanged(Cgroup cgroup, CgroupFile which, InterfaceFile value) {
-        Cgroup above = cgroup.parent();
-        return switch (which.rereadWhen) {
-            case ALWAYS -> false;
-            case WRITTEN -> cgroup.isWatched();
-            case PARENT_CHANGED ->
-                parentCountsEvents
-                        && above != null
-                        && above.role() != CgroupName.Role.OUTSIDE
-                        && isUnchangedSince(above.sample().value(which), value);
-            case MEMORY_EVENTS_CHANGED -> isUnchangedSince(cgroup.sample().value(CgroupFile.MEMORY_EVENTS), value);
-            case CPU_LIMIT_EXISTS -> Double.isNaN(cgroup.leastCpuLimit());
-            case NO_TASKS ->
-                cgroup.sample().cgroupEvents(CgroupEvents.POPULATED) == 1
-                        && cgroup.sample().single(CgroupFile.PIDS_CURRENT) > 0;
-            case SWAP_EXISTS -> !hasSwap && cgroup.sample().single(which) == 0;
-        };
-    }
-
-    /** True if {@code all}, whose counters include those of {@code part}, was read later than {@code part} and has not risen. */
-    private static boolean isUnchangedSince(InterfaceFile all, InterfaceFile part) {
-        return all.knownAt > part.knownAt && all.changedAt < part.knownAt;
+    /** @param listener gets each cgroup whose memory.events had new events or could not be read */
+    public void onNewEvents(Consumer<Cgroup> listener) {
+        onNewEvents = listener;
     }
 
     private KernelFile file(Cgroup cgroup, CgroupFile which) {
-        KernelDirectory directory = cgroup.directory;
         return which.use == KernelFile.Use.RARELY
-                ? shared.file(directory, which).in(directory)
-                : cgroup.sample().file(directory, which);
+                ? sharedFile(cgroup.directory(), which)
+                : cgroup.sample().value(which).file(cgroup.directory(), which);
+    }
+
+    private KernelFile sharedFile(KernelDirectory directory, CgroupFile which) {
+        return shared.value(which).file(directory, which).in(directory);
     }
 
     /** Reads the content into {@link #text}. Returns its length, or a negative errno. */
@@ -257,58 +289,18 @@ public final class CgroupReader {
         return length;
     }
 
-    /** Reads one file. Returns false if there is none. */
-    private boolean read(Cgroup cgroup, CgroupFile which, long now) {
-        KernelFile file = file(cgroup, which);
-        InterfaceFile value = cgroup.sample().value(which);
-        boolean isCounted = which.rereadWhen == CgroupFile.RereadWhen.PARENT_CHANGED;
-        long before = isCounted && value.knownAt != InterfaceFile.NEVER ? value.count() : NO_COUNT;
-        value.knownAt = InterfaceFile.NEVER;
-        int length = readText(file, which);
-        value.isUnread = false;
-        value.isExpired = false;
-        if (length >= 0) {
-            if (value.parse(text, length)) {
-                value.knownAt = length == 0 ? InterfaceFile.NEVER : ++readings;
-                if (isCounted && value.count() != before) {
-                    value.changedAt = readings;
-                }
-            } else {
-                malformed.count(file.name(), "malformed", file, now);
-            }
-            if (value.unknownKeys() > unknownKeys[which.ordinal()]) {
-                unknownKeys[which.ordinal()] = value.unknownKeys();
-            }
-            return true;
-        }
-        boolean isMissing = length == -Errno.ENOENT || length == -Errno.ENODEV;
-        if (isMissing && hasSetting(cgroup.sample(), which) && !isThere(cgroup, now)) {
-            return false; // the last limits of a deleted cgroup explain its end
-        }
-        value.clear();
-        if (length == -Errno.ENOENT && which.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {
-            value.knownAt = ++readings; // it appears only if the controller is enabled in the parent, which is watched
-        }
-        if (isMissing) {
+    /** True if the file is a limit or another setting, and the sample has its value. */
+    private static boolean hasSetting(CgroupSample sample, CgroupFile which) {
+        if (which.rereadWhen != CgroupFile.RereadWhen.WRITTEN) {
             return false;
         }
-        boolean psiIsOff = length == -Errno.EOPNOTSUPP && value instanceof Pressure;
-        if (!psiIsOff) {
-            value.isUnread = true;
-            readErrors.count(file.name(), Errno.name(-length), file, now);
-        }
-        return true;
-    }
-
-    private static boolean hasSetting(CgroupSample sample, CgroupFile which) {
-        return which.rereadWhen == CgroupFile.RereadWhen.WRITTEN
-                && (which == CgroupFile.CPU_MAX ? sample.cpuMax().periodMicros() : sample.single(which))
-                        != Value.ABSENT;
+        long setting = which == CgroupFile.CPU_MAX ? sample.cpuMax().periodMicros() : sample.single(which);
+        return setting != Value.ABSENT;
     }
 
     /** Called if a file is missing that the cgroup should have. Reading cgroup.procs shows if the cgroup exists. */
-    private boolean isThere(Cgroup cgroup, long now) {
-        KernelFile file = new KernelFile(cgroup.directory, CGROUP_PROCS, KernelFile.Use.RARELY);
+    private boolean exists(Cgroup cgroup, long now) {
+        KernelFile file = new KernelFile(cgroup.directory(), CGROUP_PROCS, KernelFile.Use.RARELY);
         int length = files.read(file, 0, text);
         if (length < 0 && !ValueReader.isGone(length)) {
             readErrors.count(file.name(), Errno.name(-length), file, now);

@@ -1,87 +1,40 @@
 package io.kubepods.linux.cgroup;
 
-import io.kubepods.linux.kernel.KernelDirectory;
-import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.PosixFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that were last read from a cgroup's interface files. Every field is {@link Value#ABSENT} if the file was never read, does
+ * The values that were last read from a cgroup's interface files. A value is {@link Value#ABSENT} if its file was never read, does
  * not exist, or could not be read.
  *
- * <p>Reused for each read. Used by the thread that holds the sampler's lock.
+ * <p>{@link CgroupReader} overwrites them with each read. Used by the thread that holds the sampler's lock.
  */
 public final class CgroupSample {
     private static final CgroupFile[] FILES = CgroupFile.values();
 
     private final @Nullable InterfaceFile[] values = new @Nullable InterfaceFile[FILES.length];
 
-    /** The file object, which keeps the descriptor open between reads. */
-    KernelFile file(KernelDirectory directory, CgroupFile which) {
-        InterfaceFile value = value(which);
-        if (value.file == null) {
-            value.file = new KernelFile(directory, which.kernelName, which.use);
-        }
-        return value.file;
+    /**
+     * The working set in bytes, as the kubelet computes it for eviction and {@code kubectl top} (from cAdvisor): memory.current minus
+     * inactive_file, at least 0. {@link Value#ABSENT} if either is absent.
+     */
+    public long workingSet() {
+        return workingSet(single(CgroupFile.MEMORY_CURRENT));
     }
 
-    /** Created on first use, because most cgroups outside the kubepods trees are never read. */
-    InterfaceFile value(CgroupFile which) {
-        InterfaceFile value = values[which.ordinal()];
-        return value != null ? value : create(which);
+    /** The working set for a given usage in bytes. The root cgroup needs this, because it has no memory.current. */
+    public long workingSet(long usage) {
+        long inactiveFile = memoryStat(MemoryStat.INACTIVE_FILE);
+        return usage == Value.ABSENT || inactiveFile == Value.ABSENT ? Value.ABSENT : Math.max(0, usage - inactiveFile);
     }
 
-    /** A method of its own, so that {@link #value} is short enough to be inlined. */
-    private InterfaceFile create(CgroupFile which) {
-        InterfaceFile value = which.newParser();
-        values[which.ordinal()] = value;
-        return value;
+    /** The value of a file that has only one, such as memory.current. */
+    public long single(CgroupFile file) {
+        return ((SingleValue) value(file)).get();
     }
 
-    /** True if the file was read, and no write was seen since. */
-    public boolean isKnown(CgroupFile which) {
-        return value(which).knownAt != InterfaceFile.NEVER;
-    }
-
-    /** Makes the next read include all limits, because one of them was written. */
-    void invalidateLimits() {
-        for (CgroupFile file : FILES) {
-            InterfaceFile value = values[file.ordinal()];
-            if (value != null && file.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {
-                value.knownAt = InterfaceFile.NEVER;
-            }
-        }
-    }
-
-    /** Makes the next read include all files, because they may have been replaced or removed. */
-    void invalidateAll() {
-        for (InterfaceFile value : values) {
-            if (value != null) {
-                value.knownAt = InterfaceFile.NEVER;
-            }
-        }
-    }
-
-    /** Makes the next read include all files. Unlike after {@link #invalidateAll}, equal counters then count as unchanged. */
-    void expire() {
-        for (InterfaceFile value : values) {
-            if (value != null) {
-                value.isExpired = true;
-            }
-        }
-    }
-
-    /** True if the last read failed although the file exists. Then its value is unknown, not missing. */
-    public boolean isUnread(CgroupFile which) {
-        return value(which).isUnread;
-    }
-
-    void close(PosixFiles posix) {
-        for (InterfaceFile value : values) {
-            if (value != null && value.file != null) {
-                posix.close(value.file);
-            }
-        }
+    public long memoryStat(MemoryStat key) {
+        return flatKeyed(CgroupFile.MEMORY_STAT, key);
     }
 
     /**
@@ -98,10 +51,6 @@ public final class CgroupSample {
      */
     public long stalledMicros() {
         return flatKeyed(CgroupFile.CPU_STAT_LOCAL, CpuStat.THROTTLED_USEC);
-    }
-
-    public long memoryStat(MemoryStat key) {
-        return flatKeyed(CgroupFile.MEMORY_STAT, key);
     }
 
     /** memory.events: this cgroup and its descendants. */
@@ -135,43 +84,99 @@ public final class CgroupSample {
         return (IoStat) value(CgroupFile.IO_STAT);
     }
 
-    /** @param file a file with a single value */
-    public long single(CgroupFile file) {
-        return ((SingleValue) value(file)).get();
+    /** Page cache that is neither mapped nor was used twice, in bytes; 0 if unknown. */
+    public long coldCache() {
+        return Math.max(0, inactiveCache() - inactiveMapped());
     }
 
     /**
-     * The working set in bytes, as the kubelet computes it for eviction and {@code kubectl top} (from cAdvisor): memory.current minus
-     * inactive_file, at least 0. {@link Value#ABSENT} if either is absent.
+     * MADV_FREE puts anonymous pages on the inactive file list (folio_mark_lazyfree of mm/swap.c, 6.12). They stay there when they are reused. So
+     * inactive_file counts only as far as there is page cache.
      */
-    public long workingSet() {
-        return workingSet(single(CgroupFile.MEMORY_CURRENT));
-    }
-
-    /** @param usage in bytes; the root cgroup has no memory.current, so that its usage is computed differently */
-    public long workingSet(long usage) {
-        long inactiveFile = memoryStat(MemoryStat.INACTIVE_FILE);
-        return usage == Value.ABSENT || inactiveFile == Value.ABSENT ? Value.ABSENT : Math.max(0, usage - inactiveFile);
-    }
-
-    /** Page cache that is neither mapped nor was used twice, in bytes; 0 if unknown. */
-    public long coldCache() {
-        long active = Math.max(0, memoryStat(MemoryStat.ACTIVE_FILE));
-        long shmem = Math.max(0, memoryStat(MemoryStat.SHMEM));
-        long inactive = Math.max(0, memoryStat(MemoryStat.INACTIVE_FILE));
-        // MADV_FREE puts anonymous pages on the inactive file list (folio_mark_lazyfree of mm/swap.c, 6.12).
-        // They stay there when they are reused.
+    private long inactiveCache() {
+        long inactive = statOrZero(MemoryStat.INACTIVE_FILE);
         long file = memoryStat(MemoryStat.FILE);
-        long inactiveCache = file == Value.ABSENT ? inactive : Math.min(inactive, file - shmem - active);
-        // Mapped pages stay inactive until reclaim looks at them. file_mapped includes an unknown part of shmem.
-        // So mapped files look unused beside tmpfs files and active cache. Refaults then raise the advice again.
-        long mapped = Math.max(0, memoryStat(MemoryStat.FILE_MAPPED));
-        return Math.max(0, inactiveCache - Math.max(0, mapped - Math.min(active, shmem)));
+        return file == Value.ABSENT
+                ? inactive
+                : Math.min(inactive, file - statOrZero(MemoryStat.SHMEM) - statOrZero(MemoryStat.ACTIVE_FILE));
+    }
+
+    /**
+     * Mapped pages stay inactive until reclaim looks at them. file_mapped includes an unknown part of shmem. So mapped files look unused if there
+     * are also tmpfs files and active cache. Refaults then raise the advice again.
+     */
+    private long inactiveMapped() {
+        long elsewhere = Math.min(statOrZero(MemoryStat.ACTIVE_FILE), statOrZero(MemoryStat.SHMEM));
+        return Math.max(0, statOrZero(MemoryStat.FILE_MAPPED) - elsewhere);
+    }
+
+    /** A value of memory.stat; 0 if it is absent. */
+    public long statOrZero(MemoryStat key) {
+        return Math.max(0, memoryStat(key));
     }
 
     /** How often the cgroup or one below it has reached memory.max or memory.high. */
     public long limitHits() {
         return Math.max(0, memoryEvents(MemoryEvents.MAX)) + Math.max(0, memoryEvents(MemoryEvents.HIGH));
+    }
+
+    /** True if the file was read, and no write was seen since. */
+    public boolean isKnown(CgroupFile which) {
+        return value(which).isKnown();
+    }
+
+    /** True if the last read failed although the file exists. Then its value is unknown, not missing. */
+    public boolean isUnread(CgroupFile which) {
+        return value(which).hasFailed();
+    }
+
+    /** Makes the next read include all limits, because one of them was written. */
+    void invalidateLimits() {
+        for (CgroupFile file : FILES) {
+            InterfaceFile value = values[file.ordinal()];
+            if (value != null && file.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {
+                value.invalidate();
+            }
+        }
+    }
+
+    /** Makes the next read include all files, because they may have been replaced or removed. */
+    void invalidateAll() {
+        for (InterfaceFile value : values) {
+            if (value != null) {
+                value.invalidate();
+            }
+        }
+    }
+
+    /** Makes the next read include all files. Unlike after {@link #invalidateAll}, equal counters then count as unchanged. */
+    void expire() {
+        for (InterfaceFile value : values) {
+            if (value != null) {
+                value.expire();
+            }
+        }
+    }
+
+    void close(PosixFiles posix) {
+        for (InterfaceFile value : values) {
+            if (value != null) {
+                value.close(posix);
+            }
+        }
+    }
+
+    /** The values of one file. They are created on first use, because most cgroups outside the kubepods trees are never read. */
+    InterfaceFile value(CgroupFile which) {
+        InterfaceFile value = values[which.ordinal()];
+        return value != null ? value : create(which);
+    }
+
+    /** A method of its own, so that {@link #value} is short enough to be inlined. */
+    private InterfaceFile create(CgroupFile which) {
+        InterfaceFile value = which.newParser();
+        values[which.ordinal()] = value;
+        return value;
     }
 
     @SuppressWarnings("unchecked") // CgroupFile pairs every flat-keyed file with its own key type

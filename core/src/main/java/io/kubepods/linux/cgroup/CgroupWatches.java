@@ -2,10 +2,10 @@ package io.kubepods.linux.cgroup;
 
 import io.kubepods.linux.kernel.Inotify;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +32,9 @@ public final class CgroupWatches implements Inotify.Change {
 
     private final Map<Integer, Cgroup> watched = new HashMap<>();
     private @Nullable Inotify watches;
-    private boolean hasMoved;
+    private boolean hasTreeChanged;
     private boolean hasPidsEvent;
-    private final List<Cgroup> written = new ArrayList<>();
+    private final Set<Cgroup> written = new LinkedHashSet<>();
 
     /** Call before the first refresh. */
     public void use(Inotify available) {
@@ -47,11 +47,10 @@ public final class CgroupWatches implements Inotify.Change {
 
     /** Passes the cgroups in which a limit may have been written since the last call. Some may have been deleted since. */
     public void drainWritten(Consumer<Cgroup> each) {
-        for (int i = 0; i < written.size(); i++) {
-            written.get(i).isWritten = false;
-            each.accept(written.get(i));
+        if (!written.isEmpty()) { // an iterator would allocate
+            written.forEach(each);
+            written.clear();
         }
-        written.clear();
     }
 
     /** Returns true if pids.events of any cgroup has changed since the last call. */
@@ -61,43 +60,36 @@ public final class CgroupWatches implements Inotify.Change {
         return had;
     }
 
-    private void addWritten(Cgroup cgroup) {
-        if (!cgroup.isWritten) {
-            cgroup.isWritten = true;
-            written.add(cgroup);
-        }
-    }
-
     void watch(Cgroup cgroup) {
         if (watches != null) {
-            int number = watches.watch(cgroup.directory);
+            int number = watches.watch(cgroup.directory());
             if (number > 0) {
-                cgroup.watch = number;
+                cgroup.watchStarted(number);
                 watched.put(number, cgroup);
             }
         }
     }
 
     void forget(Cgroup cgroup) {
-        if (watches != null && cgroup.watch != Cgroup.UNWATCHED) {
-            watches.forget(cgroup.watch);
-            watched.remove(cgroup.watch);
-            cgroup.watch = Cgroup.UNWATCHED;
+        if (watches != null && cgroup.isWatched()) {
+            int number = cgroup.endWatch();
+            watches.forget(number);
+            watched.remove(number);
         }
     }
 
     /** Processes the changes since the last call. Returns true if cgroups may have been created or deleted. */
     boolean refresh() {
-        hasMoved = false;
+        hasTreeChanged = false;
         if (watches != null && !watches.read(this)) {
-            hasMoved = true;
+            hasTreeChanged = true;
             for (Cgroup cgroup : watched.values()) {
-                cgroup.isListed = false;
+                cgroup.markStale();
                 cgroup.sample().invalidateAll();
-                addWritten(cgroup);
+                written.add(cgroup);
             }
         }
-        return hasMoved;
+        return hasTreeChanged;
     }
 
     @Override
@@ -112,19 +104,19 @@ public final class CgroupWatches implements Inotify.Change {
             return; // deleted
         }
         if (isDirectory) {
-            cgroup.isListed = false;
-            hasMoved = true;
+            cgroup.markStale();
+            hasTreeChanged = true;
         } else if (isRefusal) {
-            cgroup.hasPidsEvent = true;
+            cgroup.pidsEventReported();
             hasPidsEvent = true;
         } else if (isControl) {
-            for (Cgroup child : cgroup.children) {
+            for (Cgroup child : cgroup.children()) {
                 child.sample().invalidateAll();
-                addWritten(child);
+                written.add(child);
             }
         } else {
             cgroup.sample().invalidateLimits();
-            addWritten(cgroup);
+            written.add(cgroup);
         }
     }
 }

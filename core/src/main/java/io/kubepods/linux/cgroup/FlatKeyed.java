@@ -9,11 +9,16 @@ import java.util.function.Predicate;
  * A flat-keyed file: lines of {@code KEY VALUE} (Documentation/admin-guide/cgroup-v2.rst, "Format"). The keys are the
  * names of an enum's constants in lower case. Other keys are skipped, because a newer kernel may add some anywhere.
  *
- * <p>A kernel always writes its keys in the same order, so a line is first compared with the key that followed the previous one in other
- * cgroups.
+ * <pre>
+ * nr_periods 600
+ * nr_throttled 30      get(CpuStat.NR_THROTTLED) returns 30
+ * </pre>
+ *
+ * <p>A kernel always writes its keys in the same order. So the parser learns that order, and first compares each line with the key that it expects.
  */
 public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
     private static final int NOT_EXPECTED = -1;
+    private static final int NO_KEY = -1;
     private static final int NOT_STORED = -1;
     /** Numbers with this many digits fit into a long. */
     private static final int SAFE_DIGITS = 18;
@@ -66,22 +71,23 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
     public boolean parse(byte[] text, int length) {
         clear();
         boolean wellFormed = true;
-        int before = -1;
+        int previous = NO_KEY;
         for (int line = 0; line < length; ) {
-            int expected = keys.following[before + 1];
+            int expected = keys.expectedAfter(previous);
             int nextLine = parseExpected(expected, text, line, length);
             if (nextLine != NOT_EXPECTED) {
-                before = expected;
+                previous = expected;
                 line = nextLine;
                 continue;
             }
+            // The rare case: another key, or a value that is not a plain number.
             int end = endOfLine(text, line, length);
             int keyEnd = endOfWord(text, line, end);
             int key = find(keys.names, expected, text, line, keyEnd);
             if (key >= 0) {
-                keys.following[before + 1] = key;
-                before = key;
-                // A line without a newline is incomplete: 12 may be the begin of 1234.
+                keys.learnOrder(previous, key);
+                previous = key;
+                // A line without a newline is incomplete: 12 may be the beginning of 1234.
                 long value = end < length && keyEnd < end ? Value.parse(text, keyEnd + 1, end) : Value.ABSENT;
                 keep(key, value);
                 wellFormed &= value != Value.ABSENT;
@@ -127,12 +133,12 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
         }
     }
 
-    /** The keys of one kind of file, shared by all cgroups. */
+    /** The keys of one kind of file, shared by all cgroups. A key is the ordinal of the enum's constant. */
     public static final class Keys<K extends Enum<K>> {
         final byte[][] names;
         /** The key that came last after each key; at index 0 the first key of the file. */
         private final int[] following;
-        /** The index of each key's value. */
+        /** The index of each key's value; {@link #NOT_STORED} for a key whose value nothing needs. */
         private final int[] slots;
 
         private final int stored;
@@ -154,6 +160,15 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
                 following[constant.ordinal()] = constant.ordinal();
             }
             stored = next;
+        }
+
+        /** @param previous the key of the line before; {@link #NO_KEY} for the first line */
+        private int expectedAfter(int previous) {
+            return following[previous + 1];
+        }
+
+        private void learnOrder(int previous, int key) {
+            following[previous + 1] = key;
         }
     }
 }

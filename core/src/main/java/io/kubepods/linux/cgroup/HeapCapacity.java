@@ -58,9 +58,11 @@ public final class HeapCapacity {
         return leftOut;
     }
 
-    /** Call when the cgroup of a pod or container is created (1) or deleted (-1). */
-    void count(int by) {
-        taken += by;
+    /** @param by 1 if the cgroup was added to the tree, -1 if it was removed */
+    void count(Cgroup cgroup, int by) {
+        if (cgroup.role() == CgroupName.Role.POD || cgroup.role() == CgroupName.Role.CONTAINER) {
+            taken += by;
+        }
     }
 
     /** True if new containers must be left out. Pods never are, because their containers would then belong to no pod. */
@@ -78,10 +80,9 @@ public final class HeapCapacity {
         }
     }
 
-    /** Sets how many children of a cgroup are left out now. */
-    void leftOut(Cgroup parent, int count) {
-        leftOut += count - parent.leftOut;
-        parent.leftOut = count;
+    /** @param by the number of further containers that are left out; negative if there are fewer */
+    void countLeftOut(int by) {
+        leftOut += by;
     }
 
     /** @param now {@link System#nanoTime()} */

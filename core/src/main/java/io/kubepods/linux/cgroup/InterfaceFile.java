@@ -1,6 +1,8 @@
 package io.kubepods.linux.cgroup;
 
+import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.linux.kernel.KernelFile;
+import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.ValueReader;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -8,20 +10,113 @@ import org.jspecify.annotations.Nullable;
 /** The values that were last read from one interface file. It belongs to the cgroup's sample, and {@link CgroupReader} fills it. */
 public abstract sealed class InterfaceFile implements ValueReader.Values
         permits FlatKeyed, SingleValue, CpuMax, Pressure, IoStat {
-    static final long NEVER = 0;
+    private static final long NO_COUNT = -1;
+
+    private enum State {
+        /** The file must be read: it never was, or it was written, missing, empty or malformed. */
+        UNKNOWN,
+        /** The last read failed although the file exists. */
+        FAILED,
+        KNOWN,
+        /** The values have reached their longest age. The next read is still compared with them. */
+        EXPIRED
+    }
+
+    private State state = State.UNKNOWN;
+
     /** Keeps the descriptor open between reads. Null until the first read, and for files that never stay open. */
-    @Nullable
-    KernelFile file;
+    private @Nullable KernelFile file;
 
-    /** The number of the last read that gave or confirmed these values; {@link #NEVER} if the file must be read again. */
-    long knownAt = NEVER;
+    /** The number of the last read that gave or confirmed these values. {@link CgroupReader} numbers the reads of all files. */
+    private long knownAt;
+
     /** The number of the last read that changed {@link #count()}. */
-    long changedAt = NEVER;
-    /** True if the last read failed although the file exists. */
-    boolean isUnread;
+    private long changedAt;
 
-    /** True if the values have reached their longest age. */
-    boolean isExpired;
+    /**
+     * Takes the text of a read. Returns false if it is malformed.
+     *
+     * @param tracksRises true to record whether the counters have risen
+     */
+    final boolean update(byte[] text, int length, long readNumber, boolean tracksRises) {
+        long before = tracksRises && isKnown() ? count() : NO_COUNT;
+        boolean isWellFormed = parse(text, length);
+        state = isWellFormed && length > 0 ? State.KNOWN : State.UNKNOWN;
+        knownAt = readNumber;
+        if (tracksRises && isWellFormed && count() != before) {
+            changedAt = readNumber;
+        }
+        return isWellFormed;
+    }
+
+    /** Records that the values are still right, without a new text. */
+    final void confirm(long readNumber) {
+        state = State.KNOWN;
+        knownAt = readNumber;
+    }
+
+    /** Records that the kernel does not offer the file. Keeps the values. */
+    final void markMissing() {
+        state = State.UNKNOWN;
+    }
+
+    final void markFailed() {
+        state = State.FAILED;
+    }
+
+    /** Records that the file was written or replaced. */
+    final void invalidate() {
+        if (isKnown()) {
+            state = State.UNKNOWN;
+        }
+    }
+
+    final void expire() {
+        if (isKnown()) {
+            state = State.EXPIRED;
+        }
+    }
+
+    final boolean isKnown() {
+        return state == State.KNOWN || state == State.EXPIRED;
+    }
+
+    /** True if the values are known and have not expired. */
+    final boolean isFresh() {
+        return state == State.KNOWN;
+    }
+
+    final boolean hasFailed() {
+        return state == State.FAILED;
+    }
+
+    /** True if the last read found higher counters, or gave no values. */
+    final boolean mayHaveJustRisen() {
+        return !isKnown() || changedAt == knownAt;
+    }
+
+    /** True if these counters are unknown, or have risen after {@code part} was read. */
+    final boolean mayHaveRisenSince(InterfaceFile part) {
+        return !isKnown() || changedAt > part.knownAt;
+    }
+
+    /** True if these counters, which include those of {@code part}, were read later than {@code part} and have not risen. */
+    final boolean isUnchangedSince(InterfaceFile part) {
+        return isKnown() && knownAt > part.knownAt && changedAt < part.knownAt;
+    }
+
+    final KernelFile file(KernelDirectory directory, CgroupFile which) {
+        if (file == null) {
+            file = new KernelFile(directory, which.kernelName, which.use);
+        }
+        return file;
+    }
+
+    final void close(PosixFiles posix) {
+        if (file != null) {
+            posix.close(file);
+        }
+    }
 
     /** The sum of all counters. Counters never fall, so if the sum is unchanged, each of them is. */
     long count() {

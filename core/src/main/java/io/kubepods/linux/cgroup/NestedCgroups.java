@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds cgroups that a process in a container has created, as Docker and systemd do in a CI runner. {@link CgroupTree} leaves them out,
+ * Finds cgroups that a process in a container has created, as Docker and systemd do in a CI runner. {@link CgroupTree} never has them,
  * because there may be thousands. They are searched only after an OOM.
  */
 public final class NestedCgroups {
@@ -43,10 +43,9 @@ public final class NestedCgroups {
     }
 
     private void search(Cgroup above, long now, List<Cgroup> found) {
-        NewSubdirectories below = new NewSubdirectories();
-        below.begin(above, true);
-        directories.list(above.directory(), below); // after an error there are none
-        for (NewSubdirectory each : below.found) {
+        NewSubdirectories below = new NewSubdirectories(directories);
+        below.readWithAbandoned(above); // after an error there are none
+        for (NewSubdirectory each : below.all()) {
             if (read >= MOST_READ) {
                 return;
             }

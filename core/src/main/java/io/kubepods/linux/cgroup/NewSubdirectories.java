@@ -3,7 +3,11 @@ package io.kubepods.linux.cgroup;
 import io.kubepods.linux.kernel.KernelDirectories;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,65 +16,108 @@ import org.jspecify.annotations.Nullable;
  */
 final class NewSubdirectories implements KernelDirectories.Subdirectory {
     /** The highest number of cgroups that are read directly below a pod or container. Pods have a handful of containers. */
-    static final int MOST_BELOW = 256;
+    static final int MAX_CHILDREN = 256;
 
     /** Replaces invalid UTF-8 when a name is decoded. A directory cannot be opened by such a name. */
     private static final char NO_TEXT = '\uFFFD';
 
-    final List<NewSubdirectory> found = new ArrayList<>();
-    private List<Cgroup> known = List.of();
+    record NewSubdirectory(String name, long inode) {}
+
+    private final KernelDirectories directories;
+
+    // The result of the last listing.
+    private final List<NewSubdirectory> found = new ArrayList<>();
+    private final BitSet existingChildren = new BitSet();
+    private boolean hasTooMany;
+
+    /** The cgroup that is being listed. */
+    private @Nullable Cgroup parent;
+
+    private boolean includesAbandoned;
+
     /** The index of the known child that is expected next. The order rarely changes. */
     private int next;
 
-    private @Nullable Cgroup withAbandoned;
     private int room;
     private int youngest;
-    /** True if there were too many. */
-    boolean leftSomeOut;
 
-    record NewSubdirectory(String name, long inode) {}
+    NewSubdirectories(KernelDirectories directories) {
+        this.directories = directories;
+    }
 
-    /**
-     * Call before listing the children of {@code cgroup}.
-     *
-     * @param isSearch true to include abandoned children
-     */
-    void begin(Cgroup cgroup, boolean isSearch) {
+    /** Lists a cgroup. Skips its abandoned children, except pods in a search. Returns 0 or a negative errno. */
+    int read(Cgroup cgroup, Walk walk) {
+        return read(cgroup, walk.includes(Walk.SEARCH) && cgroup.role().isSlice());
+    }
+
+    int readWithAbandoned(Cgroup cgroup) {
+        return read(cgroup, true);
+    }
+
+    private int read(Cgroup cgroup, boolean withAbandoned) {
         found.clear();
-        leftSomeOut = false;
-        boolean isTenants = switch (cgroup.role()) {
-            case POD, CONTAINER, INNER, NESTED -> true;
-            default -> false;
+        existingChildren.clear();
+        hasTooMany = false;
+        room = switch (cgroup.role()) {
+            case POD, CONTAINER, INNER, NESTED -> MAX_CHILDREN - cgroup.childCount();
+            default -> Integer.MAX_VALUE;
         };
-        room = isTenants ? MOST_BELOW - cgroup.children.size() : Integer.MAX_VALUE;
-        withAbandoned = isSearch || cgroup.abandoned.length == 0 ? null : cgroup;
-        known = cgroup.children;
+        includesAbandoned = withAbandoned;
         next = 0;
-        for (int i = 0; i < known.size(); i++) {
-            known.get(i).seen = false;
-        }
+        parent = cgroup;
+        int result = directories.list(cgroup.directory(), this);
+        parent = null;
+        return result;
+    }
+
+    /** The new subdirectories. */
+    List<NewSubdirectory> all() {
+        return found;
+    }
+
+    /** True if the cgroup's child with this index still exists. */
+    boolean hasChild(int index) {
+        return existingChildren.get(index);
+    }
+
+    /** True if subdirectories were left out, because there are more than {@link #MAX_CHILDREN}. */
+    boolean hasTooMany() {
+        return hasTooMany;
+    }
+
+    /** Removes the matching subdirectories, and returns their sorted inodes. */
+    long[] take(Predicate<NewSubdirectory> matches) {
+        LongStream.Builder inodes = LongStream.builder();
+        found.removeIf(each -> {
+            boolean isTaken = matches.test(each);
+            if (isTaken) {
+                inodes.add(each.inode);
+            }
+            return isTaken;
+        });
+        return inodes.build().sorted().toArray();
     }
 
     @Override
     public void found(long inode, byte[] names, int from, int to) {
-        int count = known.size();
+        Cgroup cgroup = Objects.requireNonNull(parent);
+        int count = cgroup.childCount();
         for (int i = 0; i < count; i++) {
             int at = next + i < count ? next + i : next + i - count;
-            Cgroup child = known.get(at);
-            if (child.isNamed(names, from, to, inode)) {
-                child.seen = true;
+            if (cgroup.childAt(at).isNamed(names, from, to, inode)) {
+                existingChildren.set(at);
                 next = at + 1 < count ? at + 1 : 0;
                 return;
             }
         }
-        if (withAbandoned == null || !withAbandoned.isAbandoned(inode)) {
+        if (includesAbandoned || !cgroup.leftOut().isAbandoned(inode)) {
             add(inode, names, from, to);
         }
     }
 
     private void add(long inode, byte[] names, int from, int to) {
         if (found.size() >= room) {
-            leftSomeOut = true;
+            hasTooMany = true;
             if (room <= 0 || inode > found.get(youngest).inode) {
                 return;
             }

@@ -38,10 +38,10 @@ record RoomExchange(List<Cgroup> leaving, List<Cgroup> entering) {
 
     private static void collect(
             Cgroup parent, Function<CgroupName, String> namespaceOf, List<Place> taken, List<Place> wanted) {
-        for (int i = 0; i < parent.leftOut; i++) {
+        for (int i = 0; i < parent.leftOut().beyondHeap(); i++) {
             wanted.add(new Place(namespaceOf.apply(parent.name()), parent, null));
         }
-        for (Cgroup child : parent.children) {
+        for (Cgroup child : parent.children()) {
             if (child.role() == CgroupName.Role.CONTAINER) {
                 taken.add(new Place(namespaceOf.apply(parent.name()), parent, child));
             } else {

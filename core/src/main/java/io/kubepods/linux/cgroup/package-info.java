@@ -2,6 +2,20 @@
  * The cgroup v2 tree: which cgroups exist, what their names mean for every kubelet, driver and runtime, and one parser for each of the
  * kernel's files. {@link io.kubepods.linux.cgroup.CgroupReader} fills a {@link io.kubepods.linux.cgroup.CgroupSample} for each cgroup.
  *
+ * <h2>An example: a new container</h2>
+ *
+ * A node has 100 pods. The runtime creates a container in one of them, with a limit of 200m.
+ *
+ * <ol>
+ *   <li>inotify reports a new directory in the pod. {@code CgroupWatches} marks the pod's listing as stale.
+ *   <li>In the next tick, {@code CgroupTree} lists that pod, but not the other 99. It finds {@code cri-containerd-ID.scope} with inode 4711.
+ *   <li>{@code CgroupName} parses the name as a container's. The heap has room, so {@code Overload} does not leave it out.
+ *   <li>The tree adds a {@code Cgroup} with the id 4711, watches its directory, and tells the listener.
+ *   <li>A caller asks {@code CgroupReader} for cpu.stat and cpu.max. The sample then has a quota of 20,000 µs in each period of 100,000 µs.
+ *   <li>If it asks again, only cpu.stat is read. cpu.max is skipped until inotify reports a write, or for at most five minutes.
+ *   <li>The runtime deletes the directory. The pod's next listing lacks inode 4711, so the tree removes the cgroup and its watch.
+ * </ol>
+ *
  * <p>Objects with state are used by the thread that holds the sampler's lock.
  */
 @NullMarked

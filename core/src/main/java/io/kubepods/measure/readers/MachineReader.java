@@ -48,13 +48,13 @@ final class MachineReader {
         }
         memInfo.read(values, now);
         reader.read(memory.root(), ROOT_FILES, now);
-        reader.hasSwap(memory.swap() != 0);
+        reader.swapSizeRead(memory.swap());
     }
 
     /** Each mount of cgroup v2 on the host sets the options for all (apply_cgroup_root_flags of kernel/cgroup/cgroup.c). */
     private void readMountOptions() {
         CgroupRoot.MountOptions mount = CgroupRoot.MountOptions.read(procfs);
-        reader.hasLocalEvents(mount.localEvents());
+        reader.mountOptionsRead(mount.localEvents());
         auditor.hasRecursiveProtection(mount.recursiveProtection());
     }
 

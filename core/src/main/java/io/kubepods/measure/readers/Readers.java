@@ -58,7 +58,6 @@ public final class Readers {
         this.posix = posix;
         this.tree = tree;
         this.cgroups = cgroups;
-        tree.findDeadCgroupsWith(cgroups::isEmpty);
         host = new HostReader(posix, values, cgroups, procfs, MemoryReader::isService);
         MachineReader machine = new MachineReader(posix, values, cgroups, procfs, tree.root());
         model = new NodeModel(machine.kernel(), PosixFiles.pageSize(), machine.memory, machine.auditor, host);

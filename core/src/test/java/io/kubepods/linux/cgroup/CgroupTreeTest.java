@@ -74,7 +74,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @BeforeEach
     void makeTree() {
         node = new PlainNode(directory);
-        tree = new CgroupTree(this::list, node.cgroupfs, errors, new HeapCapacity(Long.MAX_VALUE), this);
+        tree = new CgroupTree(this::list, node.cgroupfs, errors, new HeapCapacity(Long.MAX_VALUE), PodFacts.NONE, this);
     }
 
     @AfterEach
@@ -85,7 +85,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
                 node.remove(path.getFileName().toString());
             }
         }
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         if (inotify != null) {
             inotify.close();
         }
@@ -113,7 +113,11 @@ class CgroupTreeTest implements CgroupTree.Listener {
 
     private List<String> refreshed(boolean everywhere) {
         events.clear();
-        tree.refresh(everywhere, 0);
+        if (everywhere) {
+            tree.searchEverywhere(0);
+        } else {
+            tree.refresh(0);
+        }
         return List.copyOf(events);
     }
 
@@ -129,7 +133,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     void appearing() {
         node.cgroup(containerPath(1, 1));
         node.cgroup("system.slice/kubelet.service");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(
                 Set.of(
                         "/kubepods.slice",
@@ -153,7 +157,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void theIdIsTheInode() throws IOException {
         Path pod = node.cgroup(podPath(1));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(Files.getAttribute(pod, "unix:ino"), at(POD).id());
     }
 
@@ -161,7 +165,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     void vanishingChildrenFirst() {
         node.cgroup(containerPath(1, 1) + "/container");
         node.cgroup(containerPath(2, 2));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         node.remove(podPath(1));
         assertEquals(List.of("-" + CONTAINER + "/container", "-" + CONTAINER, "-" + POD), refreshed(false));
         assertEquals(List.of(), refreshed(false));
@@ -173,13 +177,13 @@ class CgroupTreeTest implements CgroupTree.Listener {
         inotify = Objects.requireNonNull(Inotify.open().watches());
         tree.watches().use(inotify);
         node.cgroup(containerPath(1, 1));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(4, tree.watches().size());
         int first = inotify.watch(at(POD).directory()); // the number of the existing watch
 
         // The kernel keeps the watch of a moved directory, as it keeps that of a deleted cgroup.
         Path moved = Files.move(node.cgroupfs.resolve(podPath(1)), directory.resolve("moved"));
-        tree.refresh(false, 0);
+        tree.refresh(0);
         assertEquals(2, tree.watches().size());
         assertNotEquals(first, inotify.watch(new KernelDirectory(moved)), "the kernel still has the watch");
     }
@@ -187,7 +191,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void aCgroupMadeAgainUnderTheSameNameIsAnother() throws IOException {
         node.cgroup(containerPath(1, 1));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         Cgroup pod = at(POD);
         Cgroup container = at(CONTAINER);
         // Move it away first, so that the next directory gets another inode.
@@ -207,11 +211,11 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void whatIsMadeLaterIsSeenFromBirth() {
         node.cgroup(containerPath(1, 1));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertFalse(at(CONTAINER).isSeenFromBirth());
         node.cgroup(containerPath(1, 1) + "/container");
         node.cgroup(containerPath(2, 2));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertFalse(at(POD).isSeenFromBirth());
         assertTrue(at(CONTAINER + "/container").isSeenFromBirth());
         assertTrue(at("/" + podPath(2)).isSeenFromBirth());
@@ -222,9 +226,9 @@ class CgroupTreeTest implements CgroupTree.Listener {
     void whatCouldNotBeListedAtFirstWasThereBefore() {
         node.cgroup(containerPath(1, 1));
         failing.put(POD, Errno.EACCES);
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         failing.clear();
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertFalse(at(CONTAINER).isSeenFromBirth());
     }
 
@@ -233,7 +237,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
         for (int pod = 1; pod <= 9; pod++) {
             node.cgroup(containerPath(pod, pod));
         }
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         Map<String, Cgroup> before = Map.copyOf(present);
         shuffle = Seed.random(getClass());
         for (int round = 0; round < 50; round++) {
@@ -259,7 +263,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void aListingThatFailsKeepsWhatIsKnown() {
         node.cgroup(containerPath(1, 1));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         Cgroup container = at(CONTAINER);
         for (String path : List.of("", "/kubepods.slice", POD)) {
             failing.put(path, Errno.EMFILE);
@@ -281,7 +285,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void aRootThatIsGoneIsCountedAndKeepsWhatIsKnown() {
         node.cgroup(containerPath(1, 1));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         failing.put("", Errno.ENOENT);
         assertEquals(List.of(), refreshed(true));
         assertEquals(1, errors.count(new Kind("directory", "ENOENT")));
@@ -292,7 +296,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
         node.cgroup(containerPath(1, 1));
         node.cgroup(containerPath(2, 2));
         for (int errno : new int[] {Errno.ENOENT, Errno.ENODEV, Errno.ENOTDIR}) {
-            tree.refresh(true, 0);
+            tree.searchEverywhere(0);
             failing.put(POD, errno);
             assertEquals(List.of("-" + CONTAINER, "-" + POD), refreshed(true));
             failing.clear();
@@ -306,7 +310,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     void crunsInnerCgroupIsFoundOnceOrWhenAskedFor() {
         node.cgroup(containerPath(1, 1) + "/container/exec");
         node.cgroup(containerPath(1, 2));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         Cgroup inner = at(CONTAINER + "/container");
         assertEquals(CgroupName.Role.INNER, inner.role());
         assertEquals(List.of(inner), at(CONTAINER).children());
@@ -328,7 +332,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void crunsInnerCgroupMayBeMadeAMomentLater() {
         node.cgroup(containerPath(1, 1));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         node.cgroup(containerPath(1, 1) + "/container");
         assertEquals(List.of("+" + CONTAINER + "/container"), refreshed(false));
     }
@@ -336,7 +340,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void askedForAContainerThatIsGone() {
         node.cgroup(containerPath(1, 1) + "/container");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         node.remove(containerPath(1, 1));
         events.clear();
         tree.refreshContainer(at(CONTAINER), 0);
@@ -349,16 +353,16 @@ class CgroupTreeTest implements CgroupTree.Listener {
         node.cgroup(containerPath(1, 1) + "/docker/" + PlainNode.id(9));
         node.cgroup(containerPath(1, 1) + "/kubepods.slice/kubepods-burstable.slice");
         node.cgroup(containerPath(1, 2) + "/container/init.scope");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(List.of(), at(CONTAINER).children());
         assertEquals(1, at("/" + containerPath(1, 2)).children().size());
         assertEquals(7 - 1, tree.size());
         assertEquals(1, tree.kubepodsTrees());
         for (int i = 0; i < CgroupTree.LISTINGS_FOR_INNER; i++) {
-            tree.refresh(true, 0);
+            tree.searchEverywhere(0);
         }
         listed.clear();
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(
                 Set.of("/", "/kubepods.slice", "/kubepods.slice/kubepods-burstable.slice", POD), Set.copyOf(listed));
     }
@@ -367,12 +371,12 @@ class CgroupTreeTest implements CgroupTree.Listener {
     void unknownAndRuntimeCgroupsAreCountedAndNotDescendedInto() {
         node.cgroup("kubepods.slice/stray.scope/below");
         node.cgroup(podPath(1) + "/crio-conmon-" + PlainNode.id(1) + ".scope/below");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(1, tree.unknown());
         assertEquals(List.of(), at("/kubepods.slice/stray.scope").children());
         assertEquals(5, tree.size());
         node.remove("kubepods.slice/stray.scope");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(0, tree.unknown());
     }
 
@@ -380,7 +384,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     void outsideIsLookedAtOnlyWhenAskedFor() {
         node.cgroup(containerPath(1, 1));
         node.cgroup("system.slice/containerd.service");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         listed.clear();
         node.cgroup(containerPath(1, 2));
         node.cgroup("system.slice/new.service");
@@ -403,7 +407,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void aTreeOutsideTheRootIsRefreshedWithoutASearch() {
         node.cgroup("kubelet/kubepods/burstable");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         node.cgroup("kubelet/kubepods/burstable/pod" + PlainNode.uid(1));
         assertEquals(List.of("+/kubelet/kubepods/burstable/pod" + PlainNode.uid(1)), refreshed(false));
     }
@@ -413,7 +417,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
         String name = "kubepods-burstable-pod" + PlainNode.uid(1).replace('-', '_') + ".slice:cri-containerd:"
                 + PlainNode.id(1);
         node.cgroup("system.slice/containerd.service/" + name);
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         Cgroup container = at("/system.slice/containerd.service/" + name);
         assertEquals(CgroupName.Role.CONTAINER, container.role());
         assertEquals(PlainNode.uid(1), container.name().podUid());
@@ -422,21 +426,21 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void depthIsBounded() {
         node.cgroup("d/".repeat(30) + "kubepods");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(17, tree.size());
         assertEquals(0, tree.kubepodsTrees());
         node.cgroup("e/".repeat(15) + "kubepods/burstable");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(1, tree.kubepodsTrees());
     }
 
     @Test
     void aTreeThatGetsItsFirstSliceIsFoundAtOnce() {
         node.cgroup("kubepods.slice/stray.scope");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(0, tree.kubepodsTrees());
         node.cgroup(containerPath(1, 1));
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertTrue(present.containsKey("/" + containerPath(1, 1)));
     }
 
@@ -468,7 +472,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
                     node.remove(Path.of(path).getName(0).toString());
                 }
             }
-            tree.refresh(true, round);
+            tree.searchEverywhere(round);
             for (Cgroup cgroup : List.copyOf(present.values())) {
                 if (cgroup.role() == CgroupName.Role.CONTAINER) {
                     tree.refreshContainer(cgroup, round);
@@ -513,7 +517,7 @@ class CgroupTreeTest implements CgroupTree.Listener {
     @Test
     void namesThatAreNoAscii() {
         node.cgroup("sÿstem 中.slice");
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         Cgroup odd = at("/sÿstem 中.slice");
         assertEquals(List.of(), refreshed(true));
         byte[] name = "sÿstem 中.slice".getBytes(UTF_8);

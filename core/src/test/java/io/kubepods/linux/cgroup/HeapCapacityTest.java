@@ -29,8 +29,8 @@ class HeapCapacityTest {
         }
         Set<String> seen = new TreeSet<>();
         PosixFiles posix = new PosixFiles();
-        CgroupTree tree =
-                new CgroupTree(posix, node.cgroupfs, new ErrorCounts("errors_total"), room, new CgroupTree.Listener() {
+        CgroupTree tree = new CgroupTree(
+                posix, node.cgroupfs, new ErrorCounts("errors_total"), room, PodFacts.NONE, new CgroupTree.Listener() {
                     @Override
                     public void appeared(Cgroup cgroup) {
                         seen.add(cgroup.path().substring(1));
@@ -42,13 +42,13 @@ class HeapCapacityTest {
                         seen.remove(cgroup.path().substring(1));
                     }
                 });
-        tree.refresh(true, 0);
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
+        tree.searchEverywhere(0);
         seen.removeIf(path -> !path.contains("-pod"));
         assertEquals(4 * pods, seen.size() + room.leftOut());
         node.remove("kubepods.slice");
         Set<String> found = Set.copyOf(seen);
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(0, room.leftOut());
         tree.root().close(posix);
         return found;

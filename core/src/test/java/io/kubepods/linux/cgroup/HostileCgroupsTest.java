@@ -41,7 +41,8 @@ class HostileCgroupsTest implements CgroupTree.Listener {
     private final Map<String, Map<String, Long>> directories = new HashMap<>();
 
     private final List<String> present = new ArrayList<>();
-    private final CgroupTree tree = new CgroupTree(this::list, ROOT, errors, new HeapCapacity(Long.MAX_VALUE), this);
+    private final CgroupTree tree =
+            new CgroupTree(this::list, ROOT, errors, new HeapCapacity(Long.MAX_VALUE), PodFacts.NONE, this);
     private int listings;
     private int reads;
     private long lastInode;
@@ -82,7 +83,7 @@ class HostileCgroupsTest implements CgroupTree.Listener {
 
     private int listingsOfATick() {
         listings = 0;
-        tree.refresh(false, 0);
+        tree.refresh(0);
         return listings;
     }
 
@@ -98,23 +99,23 @@ class HostileCgroupsTest implements CgroupTree.Listener {
         for (int i = 0; i < MANY; i++) {
             cgroup(POD + "/" + (i % 2 == 0 ? id(100 + i) : "x" + i));
         }
-        tree.refresh(true, 0);
-        assertEquals(1, tree.cappedPods());
+        tree.searchEverywhere(0);
+        assertEquals(1, tree.podsWithTooManyChildren());
         assertTrue(present.containsAll(List.of(CONTAINER, containerPath(1, 2), containerPath(2, 3))));
         assertEquals(
-                NewSubdirectories.MOST_BELOW,
+                NewSubdirectories.MAX_CHILDREN,
                 present.stream().filter(path -> path.startsWith(POD + "/")).count());
         assertTrue(present.contains(POD + "/" + id(100)), "the first of them");
-        assertTrue(listingsOfATick() < NewSubdirectories.MOST_BELOW + 10, () -> listings + " listings");
+        assertTrue(listingsOfATick() < NewSubdirectories.MAX_CHILDREN + 10, () -> listings + " listings");
 
         List<String> before = List.copyOf(present);
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         assertEquals(before, present, "nothing comes and goes");
 
         directories.values().forEach(entries -> entries.keySet().removeIf(name -> name.matches("x.*|[0-9a-f]{64}")));
-        tree.refresh(false, 0);
-        tree.refresh(false, 0);
-        assertEquals(0, tree.cappedPods());
+        tree.refresh(0);
+        tree.refresh(0);
+        assertEquals(0, tree.podsWithTooManyChildren());
         assertEquals(7, tree.size());
     }
 
@@ -123,19 +124,19 @@ class HostileCgroupsTest implements CgroupTree.Listener {
         for (int i = 0; i < MANY; i++) {
             cgroup(POD + "/x" + i);
         }
-        tree.refresh(true, 0);
-        assertEquals(1, tree.cappedPods());
+        tree.searchEverywhere(0);
+        assertEquals(1, tree.podsWithTooManyChildren());
         directories.values().forEach(entries -> entries.remove(POD.substring(POD.lastIndexOf('/') + 1)));
-        tree.refresh(false, 0);
-        assertEquals(0, tree.cappedPods());
+        tree.refresh(0);
+        assertEquals(0, tree.podsWithTooManyChildren());
     }
 
     @Test
     void belowAContainerTheyAreNotLookedAt() {
-        tree.refresh(true, 0);
+        tree.searchEverywhere(0);
         int size = tree.size();
         for (int i = 0; i < CgroupTree.LISTINGS_FOR_INNER; i++) {
-            tree.refresh(false, 0);
+            tree.refresh(0);
         }
         int before = listingsOfATick();
         for (int i = 0; i < MANY; i++) {
@@ -143,7 +144,7 @@ class HostileCgroupsTest implements CgroupTree.Listener {
         }
         assertEquals(before, listingsOfATick());
         assertEquals(size, tree.size());
-        assertEquals(0, tree.cappedPods());
+        assertEquals(0, tree.podsWithTooManyChildren());
     }
 
     /** Nested in each other, or all in the same directory. */
@@ -186,9 +187,10 @@ class HostileCgroupsTest implements CgroupTree.Listener {
                 ROOT,
                 errors,
                 new HeapCapacity(Long.MAX_VALUE),
+                PodFacts.NONE,
                 this);
-        one.refresh(true, 0);
-        one.refresh(true, 0);
+        one.searchEverywhere(0);
+        one.searchEverywhere(0);
         assertEquals(List.of(), present, "it would be another each time");
     }
 

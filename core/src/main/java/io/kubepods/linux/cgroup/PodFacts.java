@@ -1,0 +1,24 @@
+package io.kubepods.linux.cgroup;
+
+import io.kubepods.linux.kernel.KernelDirectory;
+
+/** The facts about pods that {@link Overload} needs, and that a directory listing does not show. */
+public interface PodFacts {
+    /** Takes every cgroup to be in use, and all pods to be in one namespace. */
+    PodFacts NONE = new PodFacts() {};
+
+    /** True if no process is left in the cgroup and below. False if that is unknown. */
+    default boolean isEmpty(KernelDirectory cgroup) {
+        return false;
+    }
+
+    /** True if the API does not know the pod, or says that it has ended. */
+    default boolean hasEnded(CgroupName pod) {
+        return false;
+    }
+
+    /** The namespace of the pod that a cgroup belongs to; "" if it is not known. */
+    default String namespaceOf(CgroupName cgroup) {
+        return "";
+    }
+}
