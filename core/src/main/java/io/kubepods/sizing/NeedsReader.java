@@ -17,8 +17,8 @@ import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
-import io.kubepods.measure.throttling.ContainerCpu;
 import io.kubepods.measure.throttling.DelayedMinutes;
+import io.kubepods.measure.throttling.LimitDelays;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resources;
@@ -91,7 +91,9 @@ final class NeedsReader {
         Pod pod = container.pod().fromApi();
         double threshold = thresholdsOf.apply(pod).delay().toMillis() / 1e3;
         return Clients.of(pod) == Clients.NONE
-                || Stream.of(container.cpu().ownDelay(), container.cpu().delayByPod())
+                || Stream.of(
+                                container.cpu().limitDelays().own(),
+                                container.cpu().limitDelays().byPod())
                         .filter(Objects::nonNull)
                         .anyMatch(
                                 delay -> delay.isAtLimit() || new DelayedMinutes(delay.minutes(), threshold).recurs());
@@ -151,7 +153,7 @@ final class NeedsReader {
         measured = measured.withLimit(
                 Resource.MEMORY, memoryLimit(container, measured.memoryLimit(), Resource.MEMORY.limit(now)));
         measured = pageCache(container).cap(measured, now);
-        if (container.cpu().isAtLimit()) {
+        if (container.cpu().limitDelays().isAtLimit()) {
             measured = SpareCpu.cap(measured, model, container.pod().fromApi(), container.name());
         }
         Needs needs = RuntimeNeeds.add(measured, runtime, now, observer.memory().peakWithoutCache());
@@ -191,11 +193,11 @@ final class NeedsReader {
 
     /** Returns null if no limit throttles the container. */
     private @Nullable Need cpuLimitStep(ContainerState container) {
-        ContainerCpu cpu = container.cpu();
-        double bursts = cpu.burstCores() > 0 ? cpu.burstCores() : cpu.recentBurstCores();
+        LimitDelays delays = container.cpu().limitDelays();
+        double bursts = delays.burstCores() > 0 ? delays.burstCores() : delays.recentBurstCores();
         double limit = container.throttledAt();
         return limit > 0
-                ? CpuSteps.limit(container.observer().cpu().use(), limit, bursts, cpu.isAtLimit(), settings)
+                ? CpuSteps.limit(container.observer().cpu().use(), limit, bursts, delays.isAtLimit(), settings)
                 : null;
     }
 

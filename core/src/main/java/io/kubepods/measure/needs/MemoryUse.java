@@ -1,5 +1,8 @@
 package io.kubepods.measure.needs;
 
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
 
 /** One sample of a container's memory, in bytes. Reused for all containers. */
@@ -33,4 +36,28 @@ public final class MemoryUse {
      * memory.
      */
     public long limitHits;
+
+    /** Takes a new sample from a container's memory files. The last three values come from other files. */
+    public void update(CgroupSample files, long pageSize, long swapPeakBytes, long writtenBytes, long hits) {
+        usage = files.single(CgroupFile.MEMORY_CURRENT);
+        long swap = Math.max(0, files.single(CgroupFile.MEMORY_SWAP_CURRENT));
+        swapped = Math.max(0, swap - files.statOrZero(MemoryStat.SWAPCACHED));
+        shmem = files.statOrZero(MemoryStat.SHMEM);
+        peak = files.single(CgroupFile.MEMORY_PEAK);
+        cache = files.memoryStat(MemoryStat.ACTIVE_FILE)
+                + files.memoryStat(MemoryStat.INACTIVE_FILE)
+                + files.statOrZero(MemoryStat.SLAB_RECLAIMABLE);
+        coldCache = files.coldCache();
+        long refaults =
+                files.statOrZero(MemoryStat.WORKINGSET_REFAULT_FILE) + files.statOrZero(MemoryStat.WORKINGSET_REFAULT);
+        refaulted = pageSize * refaults;
+        reclaimed = pageSize * files.statOrZero(MemoryStat.PGSTEAL);
+        long hugePageSize = pageSize * (pageSize / Long.BYTES); // what one page of the page table maps
+        faulted = pageSize * files.statOrZero(MemoryStat.PGFAULT)
+                + hugePageSize * files.statOrZero(MemoryStat.THP_FAULT_ALLOC);
+        stalledMicros = files.pressure(CgroupFile.MEMORY_PRESSURE).someMicros();
+        swapPeak = swapPeakBytes;
+        written = writtenBytes;
+        limitHits = hits;
+    }
 }

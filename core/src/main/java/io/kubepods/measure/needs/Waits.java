@@ -42,6 +42,14 @@ public final class Waits {
         public long limitBytes = Value.ABSENT;
         public long podLimitBytes = Value.ABSENT;
         public long highBytes = Value.ABSENT;
+
+        public void record(long usage, long cache, long limit, long podLimit, long high) {
+            usageBytes = usage;
+            cacheBytes = cache;
+            limitBytes = limit;
+            podLimitBytes = podLimit;
+            highBytes = high;
+        }
     }
 
     /** The rises in a ring of six slots. */

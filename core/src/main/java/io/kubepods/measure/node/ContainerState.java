@@ -65,7 +65,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     ContainerState(PodState pod, Cgroup cgroup) {
         super(cgroup);
         this.pod = pod;
-        cpu = new ContainerCpu(pod.cpu());
+        cpu = new ContainerCpu(pod.cpu(), cgroup.isSeenFromBirth());
         id = Objects.requireNonNull(cgroup.name().containerId());
     }
 
@@ -229,15 +229,15 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     }
 
     private double ifHeldByPod(double share) {
-        if (!pod.isCpuLimitShared()) {
+        if (!pod.isCpuLimitShared() || Double.isNaN(share)) {
             return Double.NaN;
         }
-        return throttle().hasWaited() ? share : 0 * share;
+        return throttle().hasWaited() ? share : 0;
     }
 
     /** The share of the last minute in which it waited for CPUs that others used; NaN if unknown. */
     public double contention() {
-        return hasQuotaAbovePod() ? Double.NaN : cpu.contention().ratio();
+        return hasQuotaAbovePod() ? Double.NaN : cpu.neighbours().contention().ratio();
     }
 
     /** Ticks do not read the throttling by such a quota, so it cannot be told from waiting for others. */
@@ -324,14 +324,15 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     }
 
     private boolean isThrottled() {
-        return throttle().ratio() > UsageObserver.MAX_THROTTLED || cpu.burstCores() > 0;
+        return throttle().ratio() > UsageObserver.MAX_THROTTLED
+                || cpu.limitDelays().burstCores() > 0;
     }
 
     /** True if the pod's CPU limit throttles the container. The kubelet gives a container without a limit the pod's quota. */
     public boolean isHeldByPod() {
         boolean hasOwnLimit = pod.spec().container(name()).resources().limits().hasCpu();
         return podThrottleRatio() > UsageObserver.MAX_THROTTLED
-                || cpu.burstCoresOfPod() > 0
+                || cpu.limitDelays().burstCoresOfPod() > 0
                 || (!hasOwnLimit && isThrottled());
     }
 

@@ -60,8 +60,16 @@ public final class CpuUsers {
         return pod == null
                 ? Stream.empty()
                 : Stream.of(
-                        new User(pod, container.name(), container.cpu().useInShortage(), false),
-                        new User(pod, container.name(), container.cpu().useAtStart(), true));
+                        new User(
+                                pod,
+                                container.name(),
+                                container.cpu().neighbours().useInShortage(),
+                                false),
+                        new User(
+                                pod,
+                                container.name(),
+                                container.cpu().neighbours().useAtStart(),
+                                true));
     }
 
     /** Falls back to the last minute if the agent has measured no single seconds, as with a long tick. */

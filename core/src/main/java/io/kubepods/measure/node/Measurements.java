@@ -210,8 +210,8 @@ public record Measurements(
     }
 
     private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota, boolean isRunning) {
-        Delay ownDelay = isRunning ? container.cpu().ownDelay() : null;
-        Delay podsDelay = isRunning ? container.cpu().delayByPod() : null;
+        Delay ownDelay = isRunning ? container.cpu().limitDelays().own() : null;
+        Delay podsDelay = isRunning ? container.cpu().limitDelays().byPod() : null;
         Throttling own =
                 throttling(container.cpuMax(), byOwnQuota, container.throttle().worst(), ownDelay);
         Cgroup podCgroup = container.pod().cgroup();

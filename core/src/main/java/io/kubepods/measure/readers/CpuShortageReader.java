@@ -24,16 +24,21 @@ final class CpuShortageReader {
     /** Half of the shortest delay that is estimated. */
     private static final double MIN_WAIT_SECONDS = 0.05;
 
+    private enum Step {
+        NONE,
+        CALM,
+        SHORT_OF_CPU
+    }
+
     private final CgroupReader reader;
     private final Cgroup root;
     private final HostReader host;
     private final CgroupSample sample = new CgroupSample();
     private final ShortageStep step = new ShortageStep();
-    private boolean hasBegun;
+    private Step lastStep = Step.NONE;
     private long lastTime;
     private long lastSome = Value.ABSENT;
     private long lastThrottled;
-    private boolean wasShort;
 
     CpuShortageReader(CgroupReader reader, Cgroup root, HostReader host) {
         this.reader = reader;
@@ -43,11 +48,11 @@ final class CpuShortageReader {
 
     /** False if the kernel has no pressure files, as on RHEL without the boot option psi=1. */
     boolean hasPressure() {
-        return !hasBegun || lastSome != Value.ABSENT;
+        return lastStep == Step.NONE || lastSome != Value.ABSENT;
     }
 
     boolean isDue(long now) {
-        return !hasBegun || now - lastTime >= MIN_STEP_NANOS;
+        return lastStep == Step.NONE || now - lastTime >= MIN_STEP_NANOS;
     }
 
     /**
@@ -58,9 +63,9 @@ final class CpuShortageReader {
      */
     @Nullable
     ShortageStep read(long now, long throttledMicros) {
-        reader.readInto(sample, root, CpuReader.PRESSURE, now);
+        reader.readInto(sample, root, CpuPressureReader.PRESSURE, now);
         long some = sample.pressure(CgroupFile.CPU_PRESSURE).someMicros();
-        if (!hasBegun && some == Value.ABSENT) {
+        if (lastStep == Step.NONE && some == Value.ABSENT) {
             log.info(
                     "The kernel has no pressure files (PSI), so waits for CPUs and memory are neither measured nor alerted. Boot the node with psi=1 to enable them.");
         }
@@ -70,12 +75,11 @@ final class CpuShortageReader {
         double throttled = host.cpus() > 0 ? (throttledMicros - lastThrottled) / host.cpus() : 0;
         double waited = isKnown ? Math.max(0, some - lastSome - throttled) / 1e6 : 0;
         boolean isShort = waited >= MIN_WAIT_SECONDS;
-        boolean mustRead = isShort || (wasShort && isKnown);
-        hasBegun = true;
+        boolean mustRead = isShort || (lastStep == Step.SHORT_OF_CPU && isKnown);
         lastTime = now;
         lastSome = some;
         lastThrottled = throttledMicros;
-        wasShort = isShort;
+        lastStep = isShort ? Step.SHORT_OF_CPU : Step.CALM;
         if (!mustRead) {
             return null;
         }

@@ -21,11 +21,11 @@ final class EventsReader {
     private final NodeModel model;
     private final CgroupReader reader;
 
-    /** A pod stays here until a tick finds all its files unchanged. */
+    /** The pods to read in the next tick. A pod stays here until a tick finds all its files unchanged. */
     private final List<PodState> unsettled = new ArrayList<>();
 
-    /** The same pods, for lookups. */
-    private final Set<PodState> isUnsettled = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** The same pods, for lookups. A loop over this set would allocate. */
+    private final Set<PodState> unsettledSet = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private boolean mustCheckAll;
 
@@ -34,40 +34,59 @@ final class EventsReader {
         this.reader = reader;
     }
 
-    void check(PodState pod) {
-        if (isUnsettled.add(pod)) {
-            unsettled.add(pod);
-        }
-    }
-
-    /** Call after the slices were read outside a tick, which may have hidden a rise from the next tick. */
-    void checkAll() {
-        mustCheckAll = true;
-    }
-
     void tick(long now) {
+        boolean hasRisen = readSlices(now);
+        if (hasRisen || mustCheckAll) {
+            mustCheckAll = false;
+            for (int i = 0; i < model.pods().size(); i++) {
+                check(model.pods().get(i));
+            }
+        }
+        readUnsettledPods(now);
+    }
+
+    /** Reads kubepods and its QoS slices. Returns true if a counter may have risen. */
+    private boolean readSlices(long now) {
+        boolean hasRisen = false;
         List<Cgroup> slices = model.slices();
         for (int i = 0; i < slices.size(); i++) {
             reader.read(slices.get(i), EVENTS, now);
-            mustCheckAll |= slices.get(i).hasNewEvents();
+            hasRisen |= slices.get(i).hasNewEvents();
         }
-        for (int i = 0; mustCheckAll && i < model.pods().size(); i++) {
-            check(model.pods().get(i));
-        }
-        mustCheckAll = false;
+        return hasRisen;
+    }
+
+    private void readUnsettledPods(long now) {
         int kept = 0;
         for (int i = 0; i < unsettled.size(); i++) {
             PodState pod = unsettled.get(i);
-            long before = reader.reads(CgroupFile.MEMORY_EVENTS);
-            PodFiles.read(reader, pod, EVENTS, now);
-            if (reader.reads(CgroupFile.MEMORY_EVENTS) != before) {
+            if (readPod(pod, now)) {
                 unsettled.set(kept++, pod);
             } else {
-                isUnsettled.remove(pod);
+                unsettledSet.remove(pod);
             }
         }
         while (unsettled.size() > kept) {
             unsettled.remove(unsettled.size() - 1);
         }
+    }
+
+    /** Reads a pod and its containers. Returns false if all their files were skipped, because they are known to be unchanged. */
+    private boolean readPod(PodState pod, long now) {
+        long readsBefore = reader.reads(CgroupFile.MEMORY_EVENTS);
+        PodFiles.read(reader, pod, EVENTS, now);
+        return reader.reads(CgroupFile.MEMORY_EVENTS) != readsBefore;
+    }
+
+    /** Makes the next tick read a pod. */
+    void check(PodState pod) {
+        if (unsettledSet.add(pod)) {
+            unsettled.add(pod);
+        }
+    }
+
+    /** Makes the next tick read all pods. A scrape needs this, because its read of the slices may hide a rise from that tick. */
+    void checkAll() {
+        mustCheckAll = true;
     }
 }

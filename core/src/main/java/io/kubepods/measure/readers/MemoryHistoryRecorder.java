@@ -23,7 +23,7 @@ final class MemoryHistoryRecorder {
     /** Both are slightly shorter than a second and ten seconds, because ticks are never exactly on time. */
     static final long ALERT_INTERVAL_NANOS = SECOND * 9 / 10;
 
-    static final long CALM_INTERVAL_NANOS = SECOND * 95 / 10;
+    private static final long CALM_INTERVAL_NANOS = SECOND * 95 / 10;
 
     /** How long a cgroup is read every second after it has grown. */
     private static final long ALERT_NANOS = 15 * SECOND;
@@ -36,7 +36,7 @@ final class MemoryHistoryRecorder {
     final MemoryHistory history;
 
     /** True if {@link MemoryNeeds} may be due before the next value. */
-    boolean mayNeedSample;
+    private boolean mayNeedSample;
 
     private final FloorHistories floors;
     private long kills = Value.ABSENT;
@@ -69,6 +69,16 @@ final class MemoryHistoryRecorder {
 
     boolean isDue(long now) {
         return now - dueAt >= 0;
+    }
+
+    boolean mayNeedSample() {
+        return mayNeedSample;
+    }
+
+    /** Looks ahead, so that most ticks need not ask {@link MemoryNeeds}. */
+    void planNextSample(long now) {
+        mayNeedSample =
+                container != null && !container.isSandbox() && MemoryNeeds.isDue(container, now + CALM_INTERVAL_NANOS);
     }
 
     /** True if the page cache may have changed too much since the last read of memory.stat. */

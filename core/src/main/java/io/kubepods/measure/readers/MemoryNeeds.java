@@ -51,28 +51,15 @@ final class MemoryNeeds {
             container.observer().memory().skip(now);
             return;
         }
-        use.usage = usage;
-        use.swapped = Math.max(
-                0, Math.max(0, sample.single(CgroupFile.MEMORY_SWAP_CURRENT)) - stat(sample, MemoryStat.SWAPCACHED));
-        boolean hasSwapPeak =
-                reader.maySwap(container.cgroup()) && reader.readInto(own, container.cgroup(), SWAP_PEAK, now);
-        use.swapPeak = hasSwapPeak ? own.single(CgroupFile.MEMORY_SWAP_PEAK) : 0;
-        use.shmem = stat(sample, MemoryStat.SHMEM);
-        use.peak = sample.single(CgroupFile.MEMORY_PEAK);
-        use.cache = active + inactive + stat(sample, MemoryStat.SLAB_RECLAIMABLE);
-        use.coldCache = sample.coldCache();
-        use.refaulted = pageSize
-                * (stat(sample, MemoryStat.WORKINGSET_REFAULT_FILE) + stat(sample, MemoryStat.WORKINGSET_REFAULT));
-        use.reclaimed = pageSize * stat(sample, MemoryStat.PGSTEAL);
-        long hugePageSize = pageSize * (pageSize / Long.BYTES); // what one page of the page table maps
-        use.faulted =
-                pageSize * stat(sample, MemoryStat.PGFAULT) + hugePageSize * stat(sample, MemoryStat.THP_FAULT_ALLOC);
-        use.written = use.coldCache > MemoryObserver.FEW_BYTES ? written(container, now) : 0;
-        use.stalledMicros = sample.pressure(CgroupFile.MEMORY_PRESSURE).someMicros();
+        Cgroup cgroup = container.cgroup();
+        boolean hasSwapPeak = reader.maySwap(cgroup) && reader.readInto(own, cgroup, SWAP_PEAK, now);
+        long swapPeak = hasSwapPeak ? own.single(CgroupFile.MEMORY_SWAP_PEAK) : 0;
+        long written = sample.coldCache() > MemoryObserver.FEW_BYTES ? written(container, now) : 0;
         Cgroup pod = container.pod().cgroup();
-        use.limitHits = (pod == null ? 0 : pod.sample().limitHits())
-                + container.cgroup().sample().limitHits();
-        container.observer().memory().sample(now, use, container.cgroup().isSeenFromBirth());
+        long limitHits =
+                cgroup.sample().limitHits() + (pod == null ? 0 : pod.sample().limitHits());
+        use.update(sample, pageSize, swapPeak, written, limitHits);
+        container.observer().memory().sample(now, use, cgroup.isSeenFromBirth());
     }
 
     /** The highest value of all disks, because a write to a logical volume also counts for the disk below it. */
@@ -84,9 +71,5 @@ final class MemoryNeeds {
             }
         }
         return most;
-    }
-
-    private static long stat(CgroupSample sample, MemoryStat key) {
-        return Math.max(0, sample.memoryStat(key));
     }
 }

@@ -129,7 +129,7 @@ public final class MemoryReader {
         for (int i = 0; i < all.size(); i++) {
             MemoryHistoryRecorder each = all.get(i);
             boolean isDue = isSlow || each.isDue(time);
-            boolean wasRead = (isDue || each.mayNeedSample) && readNeeds(each);
+            boolean wasRead = (isDue || each.mayNeedSample()) && readNeeds(each);
             if (isDue && !wasRead) {
                 readUsage(each);
             }
@@ -140,7 +140,7 @@ public final class MemoryReader {
     private boolean readNeeds(MemoryHistoryRecorder recorder) {
         ContainerState container = recorder.container;
         if (container == null || container.isSandbox()) {
-            recorder.mayNeedSample = false;
+            recorder.planNextSample(now);
             return false;
         }
         boolean isDue = needsLeft > 0 && MemoryNeeds.isDue(container, now);
@@ -150,7 +150,7 @@ public final class MemoryReader {
             needs.add(container, own, now);
             recorder.add(own, now);
         }
-        recorder.mayNeedSample = MemoryNeeds.isDue(container, now + MemoryHistoryRecorder.CALM_INTERVAL_NANOS);
+        recorder.planNextSample(now);
         return isDue;
     }
 

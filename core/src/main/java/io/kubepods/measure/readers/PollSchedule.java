@@ -26,8 +26,8 @@ final class PollSchedule<T> {
     private static final class Entry<T> {
         final T element;
         final int turn;
-        boolean isInEveryTick;
-        boolean isWoken;
+        private boolean isInEveryTick;
+        private boolean isWoken;
 
         Entry(T element, int turn) {
             this.element = element;

@@ -64,7 +64,7 @@ public final class Readers {
         events = new EventsReader(model, cgroups);
         shortages = new CpuShortageReader(cgroups, tree.root(), host);
         services = new ServiceCpuReader(cgroups, model.cpuUsers);
-        cpu = new CpuSchedule(new CpuReader(cgroups), shortages, services, model.cpuUsers);
+        cpu = new CpuSchedule(cgroups, new CpuPressureReader(cgroups, shortages, services, model.cpuUsers));
         periods = new PeriodSampler(cgroups);
         memories = new MemoryReader(cgroups);
         waits = new WaitsReader(model, cgroups, memories);
@@ -101,9 +101,9 @@ public final class Readers {
         if (pod != null) {
             PodFiles.read(cgroups, pod, CgroupFile.oomLimits(), tickTime);
             // Both of crun's levels, or the quota would seem to move.
-            PodFiles.read(cgroups, pod, CpuReader.LIMIT, tickTime);
+            PodFiles.read(cgroups, pod, CpuLimitReads.FILES, tickTime);
             events.check(pod);
-            cpu.update(pod);
+            cpu.podChanged(pod);
         }
     }
 
@@ -130,7 +130,7 @@ public final class Readers {
         PodState pod = model.podOf(cgroup);
         if (pod != null) {
             events.check(pod);
-            cpu.update(pod);
+            cpu.podChanged(pod);
         }
         return container;
     }
@@ -162,7 +162,7 @@ public final class Readers {
         system.remove(cgroup);
         model.remove(cgroup);
         if (pod != null) {
-            cpu.update(pod);
+            cpu.podChanged(pod);
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.Set;
 
 /** Reads the files that a scrape or report shows, such as memory.current and memory.stat for the working set. */
 public final class ScrapeReader {
-    /** The others are {@linkplain Extra read on demand}. */
+    /** The files that are missing in these lists are {@linkplain Extra read on demand}. */
     private static final CgroupFile[] POD_FILES = allExcept(
             CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_SWAP_CURRENT);
 
@@ -45,10 +45,12 @@ public final class ScrapeReader {
         CgroupFile.CPU_STAT, CgroupFile.MEMORY_EVENTS, CgroupFile.CGROUP_EVENTS, CgroupFile.PIDS_CURRENT
     };
 
+    /** A sandbox with only a pause process uses no CPU. */
     private static final CgroupFile[] PAUSE_FILES = {
         CgroupFile.MEMORY_EVENTS, CgroupFile.CGROUP_EVENTS, CgroupFile.PIDS_CURRENT
     };
 
+    /** The settings of the cgroups above kubepods that also apply to pods. */
     private static final CgroupFile[] LIMIT_FILES = {CgroupFile.CPU_MAX, CgroupFile.MEMORY_LOW, CgroupFile.MEMORY_MIN};
 
     private final NodeModel model;
@@ -101,7 +103,7 @@ public final class ScrapeReader {
                 .toArray(CgroupFile[]::new);
     }
 
-    /** Reads all files that may have changed. Returns false if a cgroup was deleted meanwhile. */
+    /** Reads all files that may have changed, from the machine down to the containers. Returns false if a cgroup was deleted meanwhile. */
     public boolean readAll(long time) {
         now = time;
         hasNewCgroup = false;
@@ -109,6 +111,15 @@ public final class ScrapeReader {
         events.checkAll();
         processes.beginSample();
         machine.read(now);
+        readSlices();
+        boolean podsExist = readPods();
+        boolean containersExist = readContainers();
+        memories.addScrape(readAsSandbox, now);
+        limits.readForScrape(now);
+        return podsExist && containersExist;
+    }
+
+    private void readSlices() {
         List<Cgroup> slices = model.slices();
         for (int i = 0; i < slices.size(); i++) {
             reader.read(slices.get(i), SLICE_FILES, now);
@@ -116,18 +127,24 @@ public final class ScrapeReader {
                 readLimitsAbove(slices.get(i));
             }
         }
-        boolean areAllThere = true;
+    }
+
+    private boolean readPods() {
+        boolean allExist = true;
         List<PodState> pods = model.pods();
         for (int i = 0; i < pods.size(); i++) {
-            areAllThere &= reader.read(pods.get(i).cgroups(), POD_FILES, now);
+            allExist &= reader.read(pods.get(i).cgroups(), POD_FILES, now);
         }
+        return allExist;
+    }
+
+    private boolean readContainers() {
+        boolean allExist = true;
         List<ContainerState> containers = model.containers();
         for (int i = containers.size() - 1; i >= 0; i--) { // backwards, because reading one may remove it
-            areAllThere &= readContainer(containers.get(i));
+            allExist &= readContainer(containers.get(i));
         }
-        memories.addScrape(readAsSandbox, now);
-        limits.readForScrape(now);
-        return areAllThere;
+        return allExist;
     }
 
     private boolean readContainer(ContainerState container) {
@@ -138,21 +155,21 @@ public final class ScrapeReader {
         } else {
             readAsSandbox.remove(container);
         }
-        boolean isThere = reader.read(container.cgroup(), files, now);
+        boolean exists = reader.read(container.cgroup(), files, now);
         if (container.cgroup().isOutsidePod()) {
             readLimitsAbove(container.cgroup());
         }
-        if (!processes.read(container, now)) {
-            return isThere;
+        if (!processes.read(container, now)) { // it has only a pause process
+            return exists;
         }
         if (container.inner() != null) {
-            isThere &= reader.read(container.processes(), CONTAINER_FILES, now);
+            exists &= reader.read(container.processes(), CONTAINER_FILES, now);
         }
         container.updateThrottling();
         if (container.hasOtherRole()) {
             model.invalidateNames(container.pod());
         }
-        return isThere;
+        return exists;
     }
 
     private void readLimitsAbove(Cgroup cgroup) {

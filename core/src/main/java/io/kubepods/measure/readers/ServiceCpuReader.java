@@ -28,12 +28,19 @@ final class ServiceCpuReader {
         final Cgroup cgroup;
         final ShortageUse use = new ShortageUse();
         final BusyTime busy = new BusyTime();
-        long readAt;
-        long usageMicros = Value.ABSENT;
-        double cores = Double.NaN;
+        private long readAt;
+        private long usageMicros = Value.ABSENT;
+        private double cores = Double.NaN;
 
         Service(Cgroup cgroup) {
             this.cgroup = cgroup;
+        }
+
+        /** @param usage in microseconds; {@link Value#ABSENT} if it is unknown */
+        void addUsage(long now, long usage) {
+            cores = usage >= 0 && usageMicros >= 0 ? (usage - usageMicros) * 1e3 / (now - readAt) : Double.NaN;
+            usageMicros = usage;
+            readAt = now;
         }
     }
 
@@ -70,11 +77,6 @@ final class ServiceCpuReader {
 
     private void read(Service service, long now) {
         boolean isRead = MemoryReader.isService(service.cgroup) && reader.readInto(sample, service.cgroup, STAT, now);
-        long usage = isRead ? sample.cpuStat(CpuStat.USAGE_USEC) : Value.ABSENT;
-        service.cores = (usage | service.usageMicros) >= 0
-                ? (usage - service.usageMicros) * 1e3 / (now - service.readAt)
-                : Double.NaN;
-        service.usageMicros = usage;
-        service.readAt = now;
+        service.addUsage(now, isRead ? sample.cpuStat(CpuStat.USAGE_USEC) : Value.ABSENT);
     }
 }

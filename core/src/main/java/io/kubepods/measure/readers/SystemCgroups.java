@@ -51,10 +51,10 @@ final class SystemCgroups {
         final Cgroup cgroup;
         final Kind byName;
         final Recheck recheck;
-        Kind kind;
-        int reads;
-        boolean isEmpty;
-        long cpuMicros;
+        private Kind kind;
+        private int reads;
+        private boolean isEmpty;
+        private long cpuMicros;
 
         Service(Cgroup cgroup) {
             this.cgroup = cgroup;

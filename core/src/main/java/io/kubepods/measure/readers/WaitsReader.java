@@ -57,9 +57,9 @@ final class WaitsReader {
     /** The counters of a slice. Its hits include those of the slices above, whose limits hold for it too. */
     private static final class Slice {
         final Cgroup cgroup;
-        long memoryWait;
-        long ioWait;
-        long hits;
+        private long memoryWait;
+        private long ioWait;
+        private long hits;
 
         Slice(Cgroup cgroup) {
             this.cgroup = cgroup;
@@ -68,12 +68,35 @@ final class WaitsReader {
 
     /** The last read of one pressure file of a container. */
     private static final class LastRead {
-        boolean exists;
-        long time;
-        long someMicros;
-        long ofSlice;
-        long usageMicros;
-        boolean hadRisen;
+        private boolean exists;
+        private long time;
+        private long someMicros;
+        private long ofSlice;
+        private long usageMicros;
+        private boolean hadRisen;
+
+        boolean isDue(long now, long sliceMicros, long usage) {
+            long age = now - time;
+            if (!exists || age >= Recheck.FIVE_MINUTES) {
+                return true;
+            }
+            // A task must run before it can begin to wait.
+            boolean mayWait = someMicros != Value.ABSENT && (usage != usageMicros || hadRisen);
+            if (sliceMicros == Value.ABSENT) {
+                return mayWait;
+            }
+            long rise = sliceMicros - ofSlice;
+            return mayWait && rise != 0 && (rise >= MIN_SLICE_WAIT_MICROS || age >= Recheck.MINUTE);
+        }
+
+        void record(long now, long some, long sliceMicros, long usage) {
+            hadRisen = some > someMicros;
+            exists = true;
+            time = now;
+            someMicros = some;
+            ofSlice = sliceMicros;
+            usageMicros = usage;
+        }
     }
 
     /** This reader's notes about one container. */
@@ -202,31 +225,11 @@ final class WaitsReader {
     /** Reads the pressure file into {@link #own} if it may have changed, and returns true then. */
     private boolean mayHaveWaited(Cgroup cgroup, LastRead last, long ofSlice, CgroupFile[] pressure) {
         long usage = cgroup.sample().cpuStat(CpuStat.USAGE_USEC);
-        if (last.exists && !isDue(last, ofSlice, usage)) {
+        if (!last.isDue(now, ofSlice, usage)) {
             return false;
         }
-        long some = readSome(cgroup, pressure);
-        last.hadRisen = some > last.someMicros;
-        last.exists = true;
-        last.time = now;
-        last.someMicros = some;
-        last.ofSlice = ofSlice;
-        last.usageMicros = usage;
+        last.record(now, readSome(cgroup, pressure), ofSlice, usage);
         return true;
-    }
-
-    private boolean isDue(LastRead last, long ofSlice, long usage) {
-        long age = now - last.time;
-        if (age >= Recheck.FIVE_MINUTES) {
-            return true;
-        }
-        // A task must run before it can begin to wait.
-        boolean mayWait = last.someMicros != Value.ABSENT && (usage != last.usageMicros || last.hadRisen);
-        if (ofSlice == Value.ABSENT) {
-            return mayWait;
-        }
-        long rise = ofSlice - last.ofSlice;
-        return mayWait && rise != 0 && (rise >= MIN_SLICE_WAIT_MICROS || age >= Recheck.MINUTE);
     }
 
     /** Returns how often the container or its pod has reached a limit in this interval. */
@@ -258,13 +261,14 @@ final class WaitsReader {
         waits.set(Counter.RECLAIMED, bytes(MemoryStat.PGSTEAL));
         waits.set(Counter.REFAULTED, bytes(MemoryStat.WORKINGSET_REFAULT_FILE) + bytes(MemoryStat.WORKINGSET_REFAULT));
         waits.set(Counter.SWAPPED_IN, bytes(MemoryStat.WORKINGSET_REFAULT_ANON));
-        Waits.LastShortage shortage = waits.lastShortage();
-        shortage.usageBytes = own.single(CgroupFile.MEMORY_CURRENT);
-        shortage.cacheBytes = Reclaim.cache(own);
         PodFiles.read(reader, container.pod(), LIMITS, now);
-        shortage.limitBytes = container.limit(CgroupFile.MEMORY_MAX);
-        shortage.podLimitBytes = Reclaim.podLimit(container, CgroupFile.MEMORY_MAX);
-        shortage.highBytes = Reclaim.high(container);
+        Waits.LastShortage shortage = waits.lastShortage();
+        shortage.record(
+                own.single(CgroupFile.MEMORY_CURRENT),
+                Reclaim.cache(own),
+                container.limit(CgroupFile.MEMORY_MAX),
+                Reclaim.podLimit(container, CgroupFile.MEMORY_MAX),
+                Reclaim.high(container));
     }
 
     private long bytes(MemoryStat pages) {

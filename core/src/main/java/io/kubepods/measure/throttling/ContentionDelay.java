@@ -50,9 +50,14 @@ public final class ContentionDelay {
 
     private static final class History {
         final float[] shares = new float[LONG_STREAK];
-        int next;
+        private int next;
         final RecentMaxima lastMinute = new RecentMaxima(13, Duration.ofSeconds(5));
         final RecentMaxima minutes = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
+
+        void addShare(double share) {
+            shares[next] = (float) share;
+            next = (next + 1) % LONG_STREAK;
+        }
     }
 
     /** The recurring delay that is a warning, in seconds. */
@@ -90,8 +95,7 @@ public final class ContentionDelay {
         } else {
             endStreak(isStarting);
         }
-        history.shares[history.next] = (float) (waitedSeconds / stepSeconds);
-        history.next = (history.next + 1) % LONG_STREAK;
+        history.addShare(waitedSeconds / stepSeconds);
         usualShare = 1;
         for (float share : history.shares) {
             usualShare = Math.min(usualShare, share);

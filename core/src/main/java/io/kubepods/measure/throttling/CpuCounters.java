@@ -1,11 +1,13 @@
 package io.kubepods.measure.throttling;
 
-/** The counters of cpu.stat at one moment, each {@link Value#ABSENT} if it is unknown. A reader reuses one object for all cgroups. */
+import io.kubepods.linux.cgroup.Value;
+
+/** The counters of cpu.stat at one moment, each {@link Value#ABSENT} if it is unknown. Reused for each tick. */
 public final class CpuCounters {
-    long usageMicros;
-    long periods;
-    long throttledPeriods;
-    long throttledMicros;
+    private long usageMicros = Value.ABSENT;
+    private long periods = Value.ABSENT;
+    private long throttledPeriods = Value.ABSENT;
+    private long throttledMicros = Value.ABSENT;
 
     /** @param throttledMicros summed over CPUs. For a container, this includes the time in which its pod's quota stopped it. */
     public CpuCounters set(long usageMicros, long periods, long throttledPeriods, long throttledMicros) {
@@ -14,5 +16,21 @@ public final class CpuCounters {
         this.throttledPeriods = throttledPeriods;
         this.throttledMicros = throttledMicros;
         return this;
+    }
+
+    long usageMicros() {
+        return usageMicros;
+    }
+
+    long periods() {
+        return periods;
+    }
+
+    long throttledPeriods() {
+        return throttledPeriods;
+    }
+
+    long throttledMicros() {
+        return throttledMicros;
     }
 }

@@ -70,16 +70,16 @@ final class Crowding {
             delay.addCalm(now, calmShare, isStarting);
             return 0;
         }
-        double calm = elapsed - shortage.seconds;
+        double calm = elapsed - shortage.seconds();
         if (calm >= MIN_CALM_SECONDS) {
             delay.addCalm(now, calmShare, isStarting);
             waited -= calm * calmShare;
         }
-        waited = Math.max(0, Math.min(waited, shortage.seconds) - openStopMicros / 1e6 - shortage.stolenSeconds);
-        delay.addShort(now, waited, shortage.seconds, isStarting);
+        waited = Math.max(0, Math.min(waited, shortage.seconds()) - openStopMicros / 1e6 - shortage.stolenSeconds());
+        delay.addShort(now, waited, shortage.seconds(), isStarting);
         if (waited >= BACKLOG_SECONDS) {
             catchUpSeconds = Math.min(
-                    MAX_INTERVAL_SECONDS, Math.max(catchUpSeconds, 2 * shortage.seconds) + CATCH_UP_FACTOR * waited);
+                    MAX_INTERVAL_SECONDS, Math.max(catchUpSeconds, 2 * shortage.seconds()) + CATCH_UP_FACTOR * waited);
             unthrottledSeconds = 0;
         }
         return waited;

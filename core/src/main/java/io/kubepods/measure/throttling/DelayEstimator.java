@@ -102,7 +102,7 @@ public final class DelayEstimator {
     public void tick(ThrottleWindow window, CpuMax limit, long usageMicros, long throttledAbove) {
         seconds = 0;
         long used = usageMicros - lastUsage;
-        boolean isNext = window.newNanos > 0 && lastUsage != Value.ABSENT && used >= 0 && limit.hasQuota();
+        boolean isNext = window.newNanos() > 0 && lastUsage != Value.ABSENT && used >= 0 && limit.hasQuota();
         lastUsage = usageMicros;
         if (!isNext) {
             forget();
@@ -110,11 +110,11 @@ public final class DelayEstimator {
         }
         quota = (double) limit.quotaMicros();
         period = (double) limit.periodMicros();
-        stepMicros += window.newNanos / 1e3;
+        stepMicros += window.newNanos() / 1e3;
         stepUsage += used;
-        stepStopped += window.newMicros;
-        stepPeriods += window.newPeriods;
-        stepThrottled += Math.max(window.newThrottled(), window.newMicros > 0 ? throttledAbove : 0);
+        stepStopped += window.newMicros();
+        stepPeriods += window.newPeriods();
+        stepThrottled += Math.max(window.newThrottled(), window.newMicros() > 0 ? throttledAbove : 0);
         if (stepMicros >= MIN_STEP_MICROS) {
             endStep();
             clearStep();

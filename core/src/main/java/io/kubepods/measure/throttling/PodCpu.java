@@ -1,43 +1,51 @@
 package io.kubepods.measure.throttling;
 
-import io.kubepods.linux.cgroup.CpuMax;
-import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.CpuStat;
 import org.jspecify.annotations.Nullable;
 
-/** Accounts for the quota of a pod's own cgroup, which also throttles its containers. Add its counters before theirs. */
+/** Accounts for the quota of a pod's own cgroup, which also throttles its containers. */
 public final class PodCpu {
     private final ThrottleWindow window = new ThrottleWindow();
+    private final CpuCounters counters = new CpuCounters();
     private @Nullable DelayEstimator estimator;
-
-    // From the last tick.
-    long periods = Value.ABSENT;
-    long throttledPeriods = Value.ABSENT;
-    boolean isLimitNew;
-
+    private @Nullable Cgroup lastCgroup;
     private boolean hasLimitChanged;
     private long limitChangedAt;
 
     /**
-     * Call if the next counters are those of another cgroup, so that they are not compared with the last ones.
+     * Adds the values that this tick has read of the pod's cgroup. They are not compared with those of another cgroup.
      *
-     * @param wasZero true if its counters were 0 at this time
+     * @param previousTick the node's previous tick, even if the pod was not read in it
      */
-    public void begin(long time, boolean wasZero) {
-        long start = wasZero ? 0 : Value.ABSENT;
-        window.tick(time, start, start, start, 0, 0);
-    }
+    public void add(long previousTick, long now, Cgroup cgroup) {
+        window.skipIdleTime(previousTick);
+        if (lastCgroup == null && cgroup.isSeenFromBirth()) {
+            window.startAtZero(previousTick);
+        } else if (cgroup != lastCgroup) {
+            window.startUnknown(previousTick);
+        }
+        lastCgroup = cgroup;
 
-    public void add(long now, CpuCounters counters, CpuMax limit) {
-        periods = counters.periods;
-        throttledPeriods = counters.throttledPeriods;
-        isLimitNew = window.useQuota(limit);
-        if (isLimitNew) {
+        CgroupSample sample = cgroup.sample();
+        counters.set(
+                sample.cpuStat(CpuStat.USAGE_USEC),
+                sample.cpuStat(CpuStat.NR_PERIODS),
+                sample.cpuStat(CpuStat.NR_THROTTLED),
+                sample.cpuStat(CpuStat.THROTTLED_USEC));
+        window.add(now, counters, sample.cpuMax(), 0);
+        if (window.hasNewQuota()) {
             limitChanged(now);
         }
-        window.tick(now, periods, throttledPeriods, counters.throttledMicros, limit.periodMicros(), 0);
         if (estimator != null) {
-            estimator.tick(window, limit, counters.usageMicros, 0);
+            estimator.tick(window, sample.cpuMax(), counters.usageMicros(), 0);
         }
+    }
+
+    /** The counters of the last tick. */
+    CpuCounters counters() {
+        return counters;
     }
 
     public ThrottleWindow window() {

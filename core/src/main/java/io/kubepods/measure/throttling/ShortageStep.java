@@ -2,15 +2,21 @@ package io.kubepods.measure.throttling;
 
 /** About one second in which the node was short of CPU. A reader reuses one object for all steps. */
 public final class ShortageStep {
-    double seconds;
-
-    double stolenSeconds;
+    private double seconds;
+    private double stolenSeconds;
 
     /** @param stolenSeconds of a container's wait that steal time can explain */
     public ShortageStep set(double seconds, double stolenSeconds) {
         this.seconds = seconds;
-
         this.stolenSeconds = stolenSeconds;
         return this;
+    }
+
+    double seconds() {
+        return seconds;
+    }
+
+    double stolenSeconds() {
+        return stolenSeconds;
     }
 }

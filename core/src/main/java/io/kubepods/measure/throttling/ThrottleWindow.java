@@ -12,7 +12,10 @@ import java.time.Duration;
  * if a counter has fallen (the controller was switched off and on, or 2^31 periods have passed), or if the ticks are further apart
  * than the window is long.
  *
- * <p>Takes no memory until the first period is counted.
+ * <p>A <em>stop</em> is a throttled period whose time the kernel has added. It adds that time when the cgroup runs again, which may be in a
+ * later tick.
+ *
+ * <p>Stores no ticks until the first period is counted.
  *
  * <p>The counters are those of CFS bandwidth control. Schedulers of sched_ext were not tried.
  */
@@ -52,125 +55,139 @@ public final class ThrottleWindow {
         private boolean hasRatio;
     }
 
-    private Tick[] ticks = {};
-    private int first;
-    private int size;
+    /** The ticks of the last minute in which something was counted. */
+    private final ReusingQueue<Tick> ticks = new ReusingQueue<>(Tick::new);
 
-    private long lastTime;
-    private long lastPeriods = Value.ABSENT;
-    private long lastThrottled = Value.ABSENT;
-    private long lastMicros = Value.ABSENT;
+    private final TickHistogram histogram = new TickHistogram();
 
+    // The sums of these ticks.
     private long sumPeriods;
     private long sumThrottled;
     private long sumStops;
     private long sumMicros;
     private long sumUncounted;
 
-    /** Throttled periods whose time the kernel has not added yet. */
-    private int openStops;
-    /** Throttled periods whose time was added in the last tick. */
-    private int newStops;
-    /** True if the last tick had throttled periods, here or in a parent. The time of the last one may be added in the next tick. */
-    private boolean hadStops;
+    // The kernel's values in the last tick.
+    private long lastTime;
+    private long lastPeriods = Value.ABSENT;
+    private long lastThrottled = Value.ABSENT;
+    private long lastMicros = Value.ABSENT;
+    private double quotaCores;
 
     // What the last tick has added; 0 if it had no difference.
-    long newNanos;
-    long newPeriods;
-    long newMicros;
+    private long newNanos;
+    private long newPeriods;
     private long newThrottled;
+    private long newMicros;
+    private int newStops;
 
+    private boolean hasNewQuota;
     private boolean wasJustThrottled;
-    private double quotaCores;
-    /** True for the tick that had both quotas. */
-    private boolean isQuotaNew;
 
-    private final TickHistogram histogram = new TickHistogram();
+    /** Throttled periods whose time the kernel has not added yet. */
+    private int openStops;
 
-    /** Call if there was no quota until this time: nothing was counted. */
-    public void skipIdleTime(long time) {
-        if (time - lastTime > 0) {
-            lastTime = time;
-        }
+    /** True if the last tick had stops, here or in a parent. The time of the last one may be added in the next tick. */
+    private boolean hadStops;
+
+    /** The share of throttled periods in the window; NaN if there were too few periods. */
+    public double ratio() {
+        return sumPeriods < MIN_PERIODS ? Double.NaN : ratio(sumThrottled, sumPeriods);
     }
 
     /**
-     * Call before each tick. What was counted under another quota says nothing about this one, so the window starts again.
-     *
-     * @return true if the quota has changed
-     */
-    public boolean useQuota(CpuMax quota) {
-        double cores = quota.hasQuota() ? quota.cores() : 0;
-        boolean hasChanged = quotaCores > 0
-                && Math.abs(cores - quotaCores) > quotaCores / 100; // the kernel may scale quota and period together
-        quotaCores = cores;
-        if (hasChanged) {
-            dropOlderThan(lastTime);
-            isQuotaNew = true;
-        }
-        return hasChanged;
-    }
-
-    /**
-     * Adds the values of a tick, each {@link Value#ABSENT} if it could not be read.
+     * Adds the counters of a tick. If the quota has changed, the window starts again, because the old counts say nothing about the new quota.
      *
      * @param now {@link System#nanoTime()}
-     * @param throttledMicros throttled time. The kernel adds it when the cgroup runs again, which may be in a later tick.
-     * @param periodMicros the period of the quota; if unknown, the default of the kubelet and the kernel is used
      * @param stopsAbove {@link #newStops} of the parent's quota, which throttles everything below it
      */
-    public void tick(
-            long now, long nrPeriods, long nrThrottled, long throttledMicros, long periodMicros, int stopsAbove) {
+    void add(long now, CpuCounters counters, CpuMax quota, int stopsAbove) {
+        double cores = quota.hasQuota() ? quota.cores() : 0;
+        hasNewQuota = quotaCores > 0
+                && Math.abs(cores - quotaCores) > quotaCores / 100; // the kernel may scale quota and period together
+        quotaCores = cores;
+        if (hasNewQuota) {
+            dropOlderThan(lastTime);
+            lastPeriods = Value.ABSENT; // this tick had both quotas
+        }
+        tick(
+                now,
+                counters.periods(),
+                counters.throttledPeriods(),
+                counters.throttledMicros(),
+                quota.periodMicros(),
+                stopsAbove);
+    }
+
+    /**
+     * Stores the difference to the last tick. Each counter is {@link Value#ABSENT} if it could not be read.
+     *
+     * @param periodMicros the period of the quota; if unknown, the default of the kubelet and the kernel is used
+     */
+    void tick(long now, long nrPeriods, long nrThrottled, long throttledMicros, long periodMicros, int stopsAbove) {
         dropOlderThan(now - LENGTH_NANOS);
-        // Rounded, because ticks are never exactly a second long.
-        long possiblePeriods = Math.round(
-                (now - lastTime) / NANOS_PER_MICRO / (periodMicros > 0 ? periodMicros : DEFAULT_PERIOD_MICROS));
         long morePeriods = difference(lastPeriods, nrPeriods);
         long moreThrottled = difference(lastThrottled, nrThrottled);
         long moreMicros = difference(lastMicros, throttledMicros);
-        boolean isDifference = lastPeriods != Value.ABSENT
-                && !isQuotaNew
-                && now - lastTime <= MAX_TICK_NANOS
-                && (morePeriods | moreThrottled | moreMicros) >= 0;
+        boolean hasFallen = morePeriods < 0 || moreThrottled < 0 || moreMicros < 0;
+        boolean isDifference = lastPeriods != Value.ABSENT && !hasFallen && now - lastTime <= MAX_TICK_NANOS;
 
         newNanos = isDifference ? now - lastTime : 0;
         newPeriods = isDifference ? morePeriods : 0;
         newThrottled = isDifference ? moreThrottled : 0;
         newMicros = isDifference ? moreMicros : 0;
-        isQuotaNew = false;
+        wasJustThrottled = moreThrottled != 0 || moreMicros != 0;
         lastTime = now;
         lastPeriods = nrPeriods;
         lastThrottled = nrThrottled;
         lastMicros = throttledMicros;
-        wasJustThrottled = (moreThrottled | moreMicros) != 0;
-        boolean mayBeLate = hadStops;
-        newStops = 0;
-        hadStops = false;
-        if (!isDifference) {
-            openStops = 0;
-            return;
+
+        openStops = isDifference ? toInt(openStops + newThrottled) : 0;
+        newStops = newMicros > 0 ? openStops : 0;
+        openStops -= newStops;
+        int stops = newMicros > 0 ? Math.max(newStops, stopsAbove) : 0;
+        if (newPeriods > 0 || newThrottled > 0 || newMicros > 0) {
+            storeLastTick(stops, periodMicros > 0 ? periodMicros : DEFAULT_PERIOD_MICROS);
         }
-        if ((morePeriods | moreThrottled | moreMicros) == 0) {
-            return;
-        }
-        openStops = (int) Math.min(openStops + moreThrottled, Integer.MAX_VALUE);
-        if (moreMicros > 0) {
-            newStops = openStops;
-            openStops = 0;
-        }
-        Tick tick = next();
-        tick.time = now;
-        tick.periods = (int) Math.min(morePeriods, Integer.MAX_VALUE);
-        tick.throttled = (int) Math.min(moreThrottled, Integer.MAX_VALUE);
-        tick.stops = moreMicros > 0 ? Math.max(newStops, stopsAbove) : 0;
-        hadStops = tick.stops > 0;
-        tick.micros = moreMicros;
-        tick.isUncounted = !hadStops && !mayBeLate;
-        tick.hasRatio = morePeriods > 0 && morePeriods >= MIN_SHARE_OF_PERIODS * possiblePeriods;
+        hadStops = stops > 0;
+    }
+
+    private void storeLastTick(int stops, long periodMicros) {
+        // Rounded, because ticks are never exactly a second long.
+        long possiblePeriods = Math.round(newNanos / NANOS_PER_MICRO / periodMicros);
+        Tick tick = ticks.append();
+        tick.time = lastTime;
+        tick.periods = toInt(newPeriods);
+        tick.throttled = toInt(newThrottled);
+        tick.stops = stops;
+        tick.micros = newMicros;
+        tick.isUncounted = stops == 0 && !hadStops;
+        tick.hasRatio = newPeriods > 0 && newPeriods >= MIN_SHARE_OF_PERIODS * possiblePeriods;
         addToSums(tick, 1);
         if (tick.hasRatio) {
             histogram.observe(ratio(tick.throttled, tick.periods));
         }
+    }
+
+    /** Records that all counters were 0 at this time, because the cgroup was created later. */
+    void startAtZero(long time) {
+        tick(time, 0, 0, 0, 0, 0);
+    }
+
+    /** Records that the next counters cannot be compared with earlier ones. */
+    void startUnknown(long time) {
+        tick(time, Value.ABSENT, Value.ABSENT, Value.ABSENT, 0, 0);
+    }
+
+    /** Skips the ticks until this time. A cgroup is skipped only while it has no quota, so nothing was counted in them. */
+    void skipIdleTime(long time) {
+        if (time - lastTime > 0) {
+            lastTime = time;
+        }
+    }
+
+    private static int toInt(long count) {
+        return (int) Math.min(count, Integer.MAX_VALUE);
     }
 
     private static long difference(long before, long after) {
@@ -179,7 +196,7 @@ public final class ThrottleWindow {
 
     /** True if the window has values, or will get some because this counter of periods has changed. */
     public boolean isActive(long nrPeriods) {
-        return size > 0 || nrPeriods != lastPeriods;
+        return !isEmpty() || nrPeriods != lastPeriods;
     }
 
     /** True if the window has throttled periods or throttled time. */
@@ -194,17 +211,28 @@ public final class ThrottleWindow {
 
     /** True if no period was counted in the last minute. */
     public boolean isEmpty() {
-        return size == 0;
+        return ticks.size() == 0;
     }
 
-    /** Throttled periods whose time was added in the last tick. */
-    public int newStops() {
-        return newStops;
+    /** True if the last tick has found another quota. */
+    boolean hasNewQuota() {
+        return hasNewQuota;
     }
 
-    /** Throttled periods that were counted in the last tick. */
-    public long newThrottled() {
+    long newNanos() {
+        return newNanos;
+    }
+
+    long newPeriods() {
+        return newPeriods;
+    }
+
+    long newThrottled() {
         return newThrottled;
+    }
+
+    int newStops() {
+        return newStops;
     }
 
     /** Throttled time that was added in the last tick, in microseconds. */
@@ -217,19 +245,16 @@ public final class ThrottleWindow {
         return sumMicros >= MIN_WAIT_MICROS;
     }
 
-    /** The share of throttled periods in the window; NaN if there were too few periods. */
-    public double ratio() {
-        return sumPeriods < MIN_PERIODS ? Double.NaN : ratio(sumThrottled, sumPeriods);
-    }
-
     /** The share of throttled periods in the window's ticks after this time; NaN if there were too few periods. */
     public double ratioSince(long nanos) {
         long periods = 0;
         long throttled = 0;
-        for (int i = 0; i < size; i++) {
-            Tick tick = ticks[(first + i) % ticks.length];
-            periods += tick.time - nanos > 0 ? tick.periods : 0;
-            throttled += tick.time - nanos > 0 ? tick.throttled : 0;
+        for (int i = 0; i < ticks.size(); i++) {
+            Tick tick = ticks.get(i);
+            if (tick.time - nanos > 0) {
+                periods += tick.periods;
+                throttled += tick.throttled;
+            }
         }
         return periods < MIN_PERIODS ? Double.NaN : ratio(throttled, periods);
     }
@@ -237,10 +262,11 @@ public final class ThrottleWindow {
     /** The highest share of throttled periods in a single tick of the window; NaN if no tick had enough periods. */
     public double worst() {
         double worst = Double.NaN;
-        for (int i = 0; i < size; i++) {
-            Tick tick = ticks[(first + i) % ticks.length];
-            if (tick.hasRatio && !(ratio(tick.throttled, tick.periods) <= worst)) {
-                worst = ratio(tick.throttled, tick.periods);
+        for (int i = 0; i < ticks.size(); i++) {
+            Tick tick = ticks.get(i);
+            if (tick.hasRatio) {
+                double share = ratio(tick.throttled, tick.periods);
+                worst = Double.isNaN(worst) ? share : Math.max(worst, share);
             }
         }
         return worst;
@@ -252,8 +278,8 @@ public final class ThrottleWindow {
     }
 
     /**
-     * The average wait of a throttled period in microseconds, summed over CPUs; NaN if there was none. The kernel adds the time when the
-     * cgroup runs again, which may be in a later tick. If the cgroup runs again before the period ends, the kernel adds the time but
+     * The average wait of a throttled period in microseconds, summed over CPUs; NaN if there was none.
+     * If the cgroup runs again before the period ends, the kernel adds the time but
      * does not count the period; with more than 10 % of such time the result is NaN.
      * The result can be up to twice the real wait if the container's and the pod's quota stop it in different periods.
      */
@@ -273,15 +299,6 @@ public final class ThrottleWindow {
         return Math.min(1, (double) throttled / periods);
     }
 
-    /** Returns the object for a new tick. */
-    private Tick next() {
-        if (size == ticks.length) {
-            grow();
-        }
-        size++;
-        return ticks[(first + size - 1) % ticks.length];
-    }
-
     /** @param sign 1 to add the tick to the sums, -1 to subtract it */
     private void addToSums(Tick tick, long sign) {
         sumPeriods += sign * tick.periods;
@@ -292,19 +309,8 @@ public final class ThrottleWindow {
     }
 
     private void dropOlderThan(long time) {
-        while (size > 0 && ticks[first].time - time <= 0) {
-            addToSums(ticks[first], -1);
-            first = (first + 1) % ticks.length;
-            size--;
+        while (!isEmpty() && ticks.get(0).time - time <= 0) {
+            addToSums(ticks.removeOldest(), -1);
         }
-    }
-
-    private void grow() {
-        Tick[] more = new Tick[Math.max(16, ticks.length * 2)];
-        for (int i = 0; i < more.length; i++) {
-            more[i] = i < size ? ticks[(first + i) % size] : new Tick();
-        }
-        ticks = more;
-        first = 0;
     }
 }

@@ -260,7 +260,7 @@ public final class NodeReporter {
                 Known.number(container.contention()),
                 Known.number(Delay.roundUp(container.cpu().delaySeconds())),
                 Known.number(Delay.roundUp(container.cpu().contentionDelay().seconds())),
-                container.cpu().isAtLimit() ? true : null);
+                container.cpu().limitDelays().isAtLimit() ? true : null);
     }
 
     private static Memory memory(ContainerState container) {

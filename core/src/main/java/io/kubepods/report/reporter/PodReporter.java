@@ -197,7 +197,9 @@ public final class PodReporter {
                         .filter(container.audit()::has)
                         .map(finding -> new PodReport.Found(Code.of(finding), new AuditFinding(finding).sentence()))
                         .toList(),
-                longestByMinute(container.cpu().ownDelay(), container.cpu().delayByPod()),
+                longestByMinute(
+                        container.cpu().limitDelays().own(),
+                        container.cpu().limitDelays().byPod()),
                 longestByMinute(container.cpu().contentionDelay().delay(), null));
     }
 

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ContainerCpuTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final ContainerCpu cpu = new ContainerCpu(new PodCpu());
+    private final ContainerCpu cpu = new ContainerCpu(new PodCpu(), true);
     private final long[] totals = new long[4];
     private long now;
 
-    /** Each second is "usage in ms, periods, throttled periods, throttled time in ms". The first row is the example in DelayEstimator. */
+    /** Each second is "usage in ms, periods, throttled periods, throttled time in ms". The first row is the example in DelayEstimator and package-info. */
     @ParameterizedTest
     @CsvSource({
         "20000, 0 0 0 0; 12 2 0 0; 100 6 4 320; 12 2 0 0, 0.4, 0.296",
@@ -28,7 +28,6 @@ class ContainerCpuTest {
         "20000, 0 0 0 0; 40 9 1 80, NaN, 0.08",
     })
     void ratioAndDelay(long quotaMicros, String seconds, double ratio, double delaySeconds) {
-        cpu.begin(SECOND, 0, true);
         for (String second : seconds.split("; ", -1)) {
             add(second, quotaMicros);
         }
@@ -38,7 +37,6 @@ class ContainerCpuTest {
 
     @Test
     void aNewLimitStartsNewCounts() {
-        cpu.begin(SECOND, 0, true);
         add("0 0 0 0", 20_000);
         add("100 10 4 320", 20_000);
         assertTrue(cpu.delaySeconds() > 0);
@@ -57,6 +55,11 @@ class ContainerCpuTest {
         CpuMax limit = (CpuMax) CgroupFile.CPU_MAX.newParser();
         assertTrue(limit.parse(text, text.length));
         now += SECOND;
-        cpu.add(now, new CpuCounters().set(1_000 * totals[0], totals[1], totals[2], 1_000 * totals[3]), limit, false);
+        cpu.add(
+                now - SECOND,
+                now,
+                new CpuCounters().set(1_000 * totals[0], totals[1], totals[2], 1_000 * totals[3]),
+                limit,
+                false);
     }
 }

@@ -1,0 +1,54 @@
+package io.kubepods.measure.readers;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.measure.throttling.ThrottleWindow;
+
+/** The rules for reading the CPU limit of a pod or container, if inotify has reported no write. */
+final class CpuLimitReads {
+    static final CgroupFile[] FILES = {CgroupFile.CPU_MAX, CgroupFile.CPU_MAX_BURST};
+
+    /** The limit of a new cgroup is read in its first ticks, because the runtime sets it shortly after it creates the cgroup. */
+    static final int TICKS_AS_NEW = 3;
+
+    /** Ticks between two reads while periods are counted. The kernel makes the period longer if its timer cannot keep up. */
+    private static final int TICKS_BETWEEN = 60;
+
+    /** Ticks between two reads without inotify, because then nothing reports a resize. */
+    private static final int TICKS_BETWEEN_UNWATCHED = 16;
+
+    private CpuLimitReads() {}
+
+    /**
+     * True if the limit must be read in this tick.
+     *
+     * @param periods nr_periods of this tick, which the window does not have yet
+     * @param reads how often cpu.stat was read before
+     */
+    static boolean isDue(Cgroup cgroup, ThrottleWindow window, long periods, int reads) {
+        if (reads < TICKS_AS_NEW) {
+            return true;
+        }
+        if (window.isEmpty()) {
+            return window.isActive(periods); // the first period in a minute may come from a new quota
+        }
+        int between = cgroup.isWatched() ? TICKS_BETWEEN : TICKS_BETWEEN_UNWATCHED;
+        return (reads + cgroup.id()) % between == 0; // not all cgroups in one tick
+    }
+
+    /** Always true without inotify, because then cpu.stat is the only sign of a new quota. */
+    static boolean mayHaveQuota(CgroupReader reader, Cgroup cgroup, long now) {
+        return !cgroup.isWatched() || hasQuota(reader, cgroup, now);
+    }
+
+    /** Reads cpu.max only if it is not known. */
+    static boolean hasQuota(CgroupReader reader, Cgroup cgroup, long now) {
+        CgroupSample sample = cgroup.sample();
+        if (!sample.isKnown(CgroupFile.CPU_MAX)) {
+            reader.read(cgroup, FILES, now);
+        }
+        return sample.cpuMax().hasQuota();
+    }
+}

@@ -1,0 +1,134 @@
+package io.kubepods.measure.readers;
+
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.CpuUsers;
+import io.kubepods.measure.throttling.ContentionDelay;
+import io.kubepods.measure.throttling.NeighbourWaits;
+import io.kubepods.measure.throttling.ShortageStep;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures how long containers wait for CPUs that others use. It reads each container's cpu.pressure every ten seconds.
+ *
+ * <p>While the node is short of CPU, it reads the containers that have waited every second. If one is delayed, it also reads the CPU time of the
+ * busy containers and services, to find the cause.
+ */
+final class CpuPressureReader {
+    static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
+
+    /** Slightly less than ten seconds, because ticks are never exactly on time. */
+    private static final long INTERVAL_NANOS = 9_500_000_000L;
+
+    private final CgroupReader reader;
+    private final CpuShortageReader shortages;
+    private final ServiceCpuReader services;
+    private final CpuUsers users;
+    private final CgroupSample sample = new CgroupSample();
+    private final List<Track> tracks = new ArrayList<>();
+
+    /** This reader's notes about one container. */
+    private static final class Track {
+        private final CpuReader cpu;
+        private final BusyTime busy = new BusyTime();
+        private boolean hasInterval;
+        private long intervalStart;
+
+        Track(CpuReader cpu) {
+            this.cpu = cpu;
+        }
+
+        boolean isIntervalOver(long now) {
+            return !hasInterval || now - intervalStart >= INTERVAL_NANOS;
+        }
+
+        void startInterval(long now) {
+            hasInterval = true;
+            intervalStart = now;
+        }
+    }
+
+    CpuPressureReader(CgroupReader reader, CpuShortageReader shortages, ServiceCpuReader services, CpuUsers users) {
+        this.reader = reader;
+        this.shortages = shortages;
+        this.services = services;
+        this.users = users;
+    }
+
+    void add(CpuReader container) {
+        tracks.add(new Track(container));
+    }
+
+    void remove(CpuReader container) {
+        tracks.removeIf(track -> track.cpu == container);
+    }
+
+    /** @param throttledMicros of all containers so far, summed over CPUs */
+    void tick(long now, long throttledMicros) {
+        if (!shortages.isDue(now)) {
+            return;
+        }
+        ShortageStep shortage = shortages.read(now, throttledMicros);
+        double longest = 0;
+        for (int i = 0; i < tracks.size(); i++) {
+            longest = Math.max(longest, readIfDue(tracks.get(i), shortage, now));
+        }
+        double waited = longest >= ContentionDelay.LEAST_SECONDS ? longest : 0;
+        users.addWait(now, waited);
+        if (users.hasWaits()) {
+            for (int i = 0; i < tracks.size(); i++) {
+                readUse(tracks.get(i), waited, now);
+            }
+            services.read(now, waited);
+        }
+    }
+
+    /**
+     * Returns the seconds for which the container has waited for others in this shortage. The pressure is only read together with cpu.stat,
+     * because the throttled time must be subtracted.
+     *
+     * @param shortage null if the node has enough CPU
+     */
+    private double readIfDue(Track track, @Nullable ShortageStep shortage, long now) {
+        if (track.cpu.isKnownSandbox()) {
+            return 0;
+        }
+        if (shortage != null && track.cpu.container().cpu().neighbours().hasWaited()) {
+            track.cpu.read();
+            return read(track, shortage, now);
+        }
+        boolean isDue = track.isIntervalOver(now) && track.cpu.wasReadWithin(CpuShortageReader.MIN_STEP_NANOS);
+        return isDue ? read(track, null, now) : 0;
+    }
+
+    private double read(Track track, @Nullable ShortageStep shortage, long now) {
+        ContainerState container = track.cpu.container();
+        NeighbourWaits waits = container.cpu().neighbours();
+        reader.readInto(sample, container.cgroup(), PRESSURE, now);
+        long full = sample.pressure(CgroupFile.CPU_PRESSURE).fullMicros();
+        if (track.isIntervalOver(now)) {
+            track.startInterval(now);
+            long throttled = Math.max(0, container.stalled().micros());
+            waits.contention().add(now, full, throttled, container.usageMicros());
+        }
+        long weight = container.cgroup().sample().single(CgroupFile.CPU_WEIGHT); // scrapes read it
+        return waits.addPressure(now, container.hasQuotaAbovePod() ? Value.ABSENT : full, weight, shortage);
+    }
+
+    /** Only a busy container is read for this, because the others cannot be the cause. */
+    private static void readUse(Track track, double waitedSeconds, long now) {
+        if (track.cpu.isKnownSandbox()) {
+            return;
+        }
+        NeighbourWaits waits = track.cpu.container().cpu().neighbours();
+        if (track.busy.isRecent(now, waits.lastCores())) {
+            track.cpu.read();
+        }
+        waits.addUse(now, waitedSeconds);
+    }
+}
