@@ -130,7 +130,7 @@ public final class Acceptance {
         alertsOf(check).filter(alert -> !alert.joinsVictims()).forEach(alert -> names.add(alert.ruleName()));
         // The alert about a crowded node goes to the culprit, so its name stands for the culprit's problem.
         Catalogue.CHECKS.stream()
-                .filter(victim -> check.getClass().equals(victim.culprit()))
+                .filter(victim -> Catalogue.isCulprit(check, victim))
                 .flatMap(Acceptance::alertsOf)
                 .filter(Alert::joinsVictims)
                 .forEach(alert -> names.add(alert.ruleName()));

@@ -122,6 +122,15 @@ public final class Catalogue {
                     Stream.of(Finding.values()).map(AuditFinding::new))
             .toList();
 
+    /** For each problem of a saturated node, the check that finds the pod at fault. */
+    private static final Map<Class<? extends Check>, Class<? extends Check>> CULPRITS = Map.of(
+            CpuContention.class, CpuHog.class,
+            IoWait.class, DiskHog.class,
+            NodeDiskShort.class, FillsNodeDisk.class,
+            NodeMemoryShort.class, MemoryHog.class,
+            NodeOomKilled.class, MemoryHog.class,
+            OomHandlerKilled.class, MemoryHog.class);
+
     private static final Map<String, Check.Kind> KINDS =
             CHECKS.stream().map(Check::kind).collect(Collectors.toMap(Check.Kind::id, kind -> kind));
 
@@ -148,7 +157,11 @@ public final class Catalogue {
     public static boolean isCulprit(Problem culprit, Problem victim) {
         Check cause = find(culprit.id());
         Check effect = find(victim.id());
-        return cause != null && effect != null && cause.getClass().equals(effect.culprit());
+        return cause != null && effect != null && isCulprit(cause, effect);
+    }
+
+    static boolean isCulprit(Check culprit, Check victim) {
+        return culprit.getClass().equals(CULPRITS.get(victim.getClass()));
     }
 
     public static List<Trigger> triggers(String id) {

@@ -81,11 +81,6 @@ public interface Check {
 
     Result run(Facts facts);
 
-    /** The check that finds the pod at fault if a node is saturated; null if there is none. */
-    default @Nullable Class<? extends Check> culprit() {
-        return null;
-    }
-
     /** The ids of other kinds. An owner who accepts one of those also means this one. */
     default Set<String> acceptedAs() {
         return Set.of();

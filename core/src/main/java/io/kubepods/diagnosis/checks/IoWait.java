@@ -9,7 +9,6 @@ import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
-import io.kubepods.diagnosis.checks.host.DiskHog;
 import io.kubepods.measure.host.Host;
 import io.kubepods.measure.node.Measurements;
 import java.util.ArrayList;
@@ -29,11 +28,6 @@ public final class IoWait implements Check {
                         "In at least 10 % of the last minute, all tasks of the container waited for I/O. If the cause is too little memory, the agent reports the memory shortage instead. If the container's disk is busy, the agent names the pod or system service that causes two thirds of the load.",
                         "Look at the latency of its volumes, and at other pods that use the same disks.")
                 .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM);
-    }
-
-    @Override
-    public Class<? extends Check> culprit() {
-        return DiskHog.class;
     }
 
     @Override

@@ -14,8 +14,8 @@ import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
-import io.kubepods.diagnosis.checks.host.CpuHog;
-import io.kubepods.diagnosis.checks.host.CpuStolen;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.host.Host;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.throttling.ContentionDelay;
@@ -61,11 +61,6 @@ public final class CpuContention implements Check {
     }
 
     @Override
-    public Class<? extends Check> culprit() {
-        return CpuHog.class;
-    }
-
-    @Override
     public Result run(Facts facts) {
         Measurements measured = facts.measured();
         Double share = measured.cpu().contention();
@@ -80,7 +75,7 @@ public final class CpuContention implements Check {
         if (share == null) {
             return unknown(measured);
         }
-        if (!CpuStolen.waitsForNeighbours(measured)) {
+        if (!waitsForNeighbours(measured)) {
             return Result.FINE;
         }
         return Result.of(Problem.titled("waited " + percent(share) + " of the time for CPUs that others used")
@@ -90,9 +85,16 @@ public final class CpuContention implements Check {
                 .lacks(Problem.CPU));
     }
 
+    /** True if the container waits for CPUs, and steal time explains less than half of that. */
+    private static boolean waitsForNeighbours(Measurements measured) {
+        double waiting = Objects.requireNonNullElse(measured.cpu().contention(), 0.0);
+        Host.Steal steal = measured.onHost().steal();
+        return LimitUse.isCrowdedOut(waiting) && (steal == null || waiting > steal.explainedWaiting());
+    }
+
     private static Problem.Builder delayed(Facts facts, RecurringDelay recurring) {
         double share = Objects.requireNonNullElse(facts.measured().cpu().contention(), 0.0);
-        boolean waitsMuch = CpuStolen.waitsForNeighbours(facts.measured());
+        boolean waitsMuch = waitsForNeighbours(facts.measured());
         String how = recurring.seconds() >= DelayEstimator.AT_LIMIT_SECONDS
                 ? "for ten seconds or more at a time"
                 : "by up to about " + HumanUnits.delay(recurring.seconds());

@@ -8,7 +8,6 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
-import io.kubepods.diagnosis.checks.host.MemoryHog;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
@@ -28,11 +27,6 @@ public final class NodeOomKilled implements Check {
                         OomEvidence.EXPLAINS)
                 .with(Trait.SHARED_BY_NODE, Trait.OF_NODE)
                 .alerts(Trigger.at(Alert.NODE_OOM_VICTIM, 1));
-    }
-
-    @Override
-    public Class<? extends Check> culprit() {
-        return MemoryHog.class;
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
 import io.kubepods.diagnosis.Trigger;
-import io.kubepods.diagnosis.checks.host.MemoryHog;
 import io.kubepods.ends.termination.EndedContainer;
 import io.kubepods.ends.termination.Killer;
 import io.kubepods.ends.termination.Termination;
@@ -30,11 +29,6 @@ public final class OomHandlerKilled implements Check {
                         OomEvidence.EXPLAINS)
                 .with(Trait.SHARED_BY_NODE, Trait.MAY_BE_UNPROVEN)
                 .alerts(Trigger.CRASH_LOOP);
-    }
-
-    @Override
-    public Class<? extends Check> culprit() {
-        return MemoryHog.class;
     }
 
     @Override

@@ -72,11 +72,4 @@ public final class CpuStolen implements Check {
     public static boolean isCauseOf(Problem problem) {
         return problem.id().equals(ID) || problem.before().stream().limit(1).anyMatch(CpuStolen::isCauseOf);
     }
-
-    /** True if the container waits for CPUs, and steal time explains less than half of that. */
-    public static boolean waitsForNeighbours(Measurements measured) {
-        double waiting = requireNonNullElse(measured.cpu().contention(), 0.0);
-        Host.Steal steal = measured.onHost().steal();
-        return LimitUse.isCrowdedOut(waiting) && (steal == null || waiting > steal.explainedWaiting());
-    }
 }

@@ -13,7 +13,6 @@ import io.kubepods.diagnosis.checks.IoWait;
 import io.kubepods.diagnosis.checks.ListenOverflows;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.host.DiskHog;
-import io.kubepods.diagnosis.checks.host.MemoryHog;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.Reclaim;
 import java.util.Set;
@@ -35,11 +34,6 @@ public final class NodeMemoryShort implements Check {
                         Set.of(IoWait.class, DiskHog.class, CpuContention.class, ListenOverflows.class))
                 .with(Trait.SHARED_BY_NODE, Trait.SLOWS_PROGRAM, Trait.OF_NODE)
                 .alerts(Trigger.afterMinutes(Alert.NODE_MEMORY_STALL, 4));
-    }
-
-    @Override
-    public Class<? extends Check> culprit() {
-        return MemoryHog.class;
     }
 
     @Override

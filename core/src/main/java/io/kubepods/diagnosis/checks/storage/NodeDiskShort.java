@@ -22,11 +22,6 @@ public final class NodeDiskShort implements Check {
     }
 
     @Override
-    public Class<? extends Check> culprit() {
-        return FillsNodeDisk.class;
-    }
-
-    @Override
     public Result run(Facts facts) {
         DiskSpace space = facts.diskSpace();
         if (space == null || space.equals(DiskSpace.OFF)) {
