@@ -1,0 +1,42 @@
+package io.kubepods.ends.oom;
+
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kubepods.sampler.NodeScenario;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Plays the example in package-info.java. */
+class OomExampleTest extends NodeScenario {
+    @Test
+    void oneKillTickByTick() {
+        String api = oom.container(1, 1, "max", "20971520");
+        node.onlyContainer(uid(1), "shop-0", id(1), "api");
+        oom.ticks(12);
+
+        oom.ownLimit(api, 1);
+        oom.remove(api);
+
+        oom.tick();
+        assertEquals("2", oom.shown("kubepods"));
+        assertEquals("0", oom.shown("shop-0/api"));
+        assertEquals(List.of(), scrape());
+
+        oom.tick();
+        assertEquals("2 container_limit=1", oom.shown("kubepods"));
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals(List.of(0L), scrape());
+
+        oom.ticks(69);
+        assertEquals(List.of(0L), scrape());
+        oom.tick();
+        assertEquals(List.of(1L), scrape());
+    }
+
+    private List<Long> scrape() {
+        return node.sampler.scrapedOoms(
+                ooms -> ooms.scrape().stream().map(DelayedCount::shown).toList());
+    }
+}
