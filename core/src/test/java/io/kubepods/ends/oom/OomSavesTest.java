@@ -4,6 +4,7 @@ import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
@@ -75,6 +76,26 @@ class OomSavesTest extends NodeScenario {
             assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
             assertEquals("4 container_limit=2", oom.shown("kubepods"));
         }
+    }
+
+    /** A StatefulSet's next pod shares the counts of the deleted one, and the state has both pods. */
+    @Test
+    void savesTheCountsOfTwoPodsWithOneNameOnce() {
+        String neverRead = oom.container(1, 3, "max", "20971520");
+        oom.ownLimit(neverRead, 2);
+        oom.remove(neverRead);
+        oom.settle();
+        oom.remove(podPath(1));
+        oom.container(2, 4, "max", "20971520");
+        node.name(uid(2), "shop-0", Map.of(id(4), "api"));
+        save();
+        assertEquals(2, Objects.requireNonNull(oom.kept).pods().size());
+
+        oom.restartAndSettle();
+
+        assertAll(
+                () -> assertEquals("2 container_limit=1", oom.shown("shop-0/api")),
+                () -> assertEquals("3 container_limit=1", oom.shown("shop-0")));
     }
 
     private void save() {
