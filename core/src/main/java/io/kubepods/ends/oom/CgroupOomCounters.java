@@ -2,297 +2,274 @@ package io.kubepods.ends.oom;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
-import io.kubepods.linux.cgroup.CgroupName;
-import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryEvents;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.node.ContainerState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * OOM counters of one cgroup (memory.events), and how many of its kills are already recorded. The kernel also counts what happens
- * below a cgroup, and keeps these counts if the child is removed. What a parent has counted and no child has therefore belongs to
- * a child that was created and removed between two reads, or was killed after its last read.
+ * The OOM counters (memory.events) of one slice, pod or container, and whether all kills of an OOM have arrived in them.
  *
- * <pre>
- * found ──start()──▶ started ──a counter rises──▶ waiting ──a quiet tick, or ten ticks──▶ complete
- *                     ▲   │                                                                  │
- *                     └───┼──────────────────── the ledger records the kills ────────────────┘
- *                         └──removed()──▶ removed ──its parent is complete──▶ complete ──▶ forgotten
- * </pre>
+ * <p>The kernel counts each event in all cgroups above too, and keeps it there if the child is removed. So if a pod has 5 kills and its
+ * containers have 3, then 2 are {@link #unexplained}. They happened in a container that was removed before the agent could read them.
  */
 final class CgroupOomCounters {
     /** Kills are recorded after this many ticks even if there are new ones in each tick. */
     private static final int MAX_TICKS_TO_WAIT = 10;
 
-    /** The indexes in {@link #counters}. */
-    static final int KILLS = 0;
-
-    static final int GROUP_KILLS = 1;
-    static final int OOMS = 2;
-    private static final MemoryEvents[] KEYS = {MemoryEvents.OOM_KILL, MemoryEvents.OOM_GROUP_KILL, MemoryEvents.OOM};
+    private enum State {
+        /** Kills may still be arriving. The next state is COMPLETE, after a tick without new kills. */
+        WAITING,
+        /** All kills have arrived, and can be recorded. A new kill leads back to WAITING. */
+        COMPLETE,
+        /** The cgroup is removed, but its parent may still get kills for it. It is FINISHED when the parent is complete. */
+        REMOVED,
+        /** The cgroup is removed, and can get no more kills after this tick. The ledger records its kills, and forgets it. */
+        FINISHED
+    }
 
     final Cgroup cgroup;
     final @Nullable CgroupOomCounters parent;
-    final List<CgroupOomCounters> children = new ArrayList<>();
-
-    /** Processes killed (oom_kill), group kills (oom_group_kill) and OOM events (oom) in the cgroup and below. */
-    final OomCounter kills = new OomCounter();
-
-    final OomCounter groupKills = new OomCounter();
-    final OomCounter ooms = new OomCounter();
-    final OomCounter[] counters = {kills, groupKills, ooms};
-
-    /** OOM events at the cgroup's own limit (memory.events.local). */
-    final OomCounter localOoms = new OomCounter();
-
-    /** False if {@link #localOoms} could not be read at the last OOM event. */
-    private boolean isLocalKnown;
-
-    /** Where the kills of a slice, or of a container without a name, are counted. */
-    OomTotals.Counts counts = new OomTotals.Counts();
-
-    /** The container; null for a pod or a slice, and for a removed container that this agent has never read. */
-    @Nullable
-    ContainerState container;
-
-    /** The container's name in the API; null if it is not known yet. */
-    @Nullable
-    String named;
 
     /** The pod of this pod's or container's cgroup; null for a slice. */
-    @Nullable
-    PodOoms pod;
+    final @Nullable PodOoms pod;
 
-    /** The last known memory.max and memory.oom.group. */
-    long limit = Value.ABSENT;
+    final OomCounter kills = new OomCounter();
+    final OomCounter groupKills = new OomCounter();
+    final OomCounter ooms = new OomCounter();
 
-    long oomGroup = Value.ABSENT;
+    /** The part of {@link #ooms} at the cgroup's own limit (memory.events.local). It is only read when {@link #ooms} rises. */
+    final OomCounter localOoms = new OomCounter();
 
-    final InnerLimit innerLimit = new InnerLimit();
+    /** The name under which the kills are counted. */
+    final KillOwner owner;
 
-    /** Only for a pod. */
-    final UnattributedMemory unattributedMemory = new UnattributedMemory();
+    /** Needed to find which limit has caused a kill. */
+    final CgroupLimits limits;
 
-    /** True if the cgroup existed when the agent started without saved state. Kills before the first read are counted without a cause. */
-    boolean predatesAgent;
+    /** Decides whether the kills in the first read are new. */
+    final FirstRead firstRead;
 
-    /** True if the cgroup was created while the agent was down. */
-    boolean isNewSinceSave;
-
-    /** True if the first read was evaluated, or the counters continue from a saved state. */
-    boolean hasStarted;
-
-    /** True if memory.events was read and has group kills. */
-    private boolean hasGroupKills;
-
-    /** True if all kills that the counters show can be recorded now. */
-    boolean isComplete;
-
-    private boolean wasRead;
-    private long max;
-    private int ticksWaiting;
-    /** True if kills of one OOM may have been recorded, or are recorded now, before the others have arrived. */
-    private boolean mayBeSplit;
+    private final List<CgroupOomCounters> children = new ArrayList<>();
+    private State state = State.WAITING;
 
     /** Ticks since the cgroup was found. */
-    int age;
+    private int age;
 
-    boolean isRemoved;
     private int removedAtAge;
+    private int ticksWaiting;
+    private boolean hasWaitedTooLong;
 
-    CgroupOomCounters(Cgroup cgroup, @Nullable CgroupOomCounters parent) {
+    /** The last value of {@code max} in memory.events. It only serves to notice a reset. */
+    private long limitHits;
+
+    /**
+     * @param container null for a pod or a slice, and for a removed container that this agent has never read
+     * @param counts where the kills of a slice, or of a container without a name, are counted
+     */
+    CgroupOomCounters(
+            Cgroup cgroup,
+            @Nullable CgroupOomCounters parent,
+            @Nullable PodOoms pod,
+            @Nullable ContainerState container,
+            OomTotals.Counts counts) {
         this.cgroup = cgroup;
         this.parent = parent;
+        this.pod = pod;
+        limits = new CgroupLimits(cgroup, container);
+        owner = new KillOwner(this, container, counts);
+        firstRead = new FirstRead(this);
         if (parent != null) {
             parent.children.add(this);
         }
     }
 
-    void removed() {
-        updateLimits(); // they may have been read after the last update
-        isRemoved = true;
+    /** Starts a tick with the values of memory.events that it has read. The children must be updated already. */
+    void update() {
+        age++;
+        boolean wasRead = !isRemoved() && OomEvent.KILL.valueIn(cgroup) != Value.ABSENT;
+        if (wasRead) {
+            followReset();
+        }
+        kills.startTick(false);
+        kills.update(wasRead ? OomEvent.KILL.valueIn(cgroup) : Value.ABSENT);
+
+        // An OOM event must stay recent until its kills are recorded, because it shows their cause.
+        // A group kill can take many ticks, because the kernel writes a line about each process to a console.
+        // The kills of a removed cgroup may have to wait for those of its pod.
+        boolean isKilling = kills.isRising() || isRemoved();
+        groupKills.startTick(isKilling);
+        ooms.startTick(isKilling);
+        localOoms.startTick(isKilling);
+        if (wasRead) {
+            groupKills.update(OomEvent.GROUP_KILL.valueIn(cgroup));
+            ooms.update(OomEvent.OOM.valueIn(cgroup));
+        } else if (isRemoved()) {
+            catchUpWithChildren();
+        }
+        if (kills.wasEverRead()) {
+            owner.exportedCounts().setKnown();
+        }
+    }
+
+    /** Decides whether the kills can be recorded in this tick. The parent's state must be updated already. */
+    void updateState() {
+        if (!isRemoved()) {
+            state = waitForQuietTick() ? State.COMPLETE : State.WAITING;
+        } else if (parent == null) { // kubepods itself was removed
+            state = waitForQuietTick() ? State.FINISHED : State.REMOVED;
+        } else {
+            // Its last kills may be among those that its pod has counted in this tick, which wait for the next listing.
+            boolean isJustRemoved = age == removedAtAge + 1;
+            boolean mayGetMore = isJustRemoved && parent.isPod() && parent.kills.isRising();
+            state = parent.isComplete() && !mayGetMore ? State.FINISHED : State.REMOVED;
+        }
+    }
+
+    /**
+     * Returns true if the wait is over. One OOM may kill many processes, and a pod and its containers are not read at the same moment. Their
+     * counters only fit together after a tick in which none has risen.
+     */
+    private boolean waitForQuietTick() {
+        // In a pod, a new container may be killed before it is found. A slice need not wait for its own counters,
+        // because a pod's first container starts long after the pod's cgroup was created.
+        boolean allQuiet = pod == null ? !kills.isStale() : isQuiet();
+        for (int i = 0; i < children.size(); i++) {
+            CgroupOomCounters child = children.get(i);
+            if (child.isUnreadable()) {
+                return false; // the kills may be in this child
+            }
+            allQuiet &= child.isQuiet();
+        }
+        hasWaitedTooLong = ticksWaiting >= MAX_TICKS_TO_WAIT;
+        ticksWaiting = allQuiet ? 0 : ticksWaiting + 1;
+        return allQuiet || hasWaitedTooLong;
+    }
+
+    /** True if this tick has shown that there are no new kills. */
+    boolean isQuiet() {
+        boolean isUpToDate = isRemoved() || !kills.isStale();
+        // A pod's saved state has its newest kills, but not their OOM events.
+        // Those events rise in the first tick after a restart.
+        boolean isCauseArriving = isInFirstTick() && firstRead.isEvaluated() && ooms.isRising();
+        return isUpToDate && !kills.isRising() && !groupKills.isRising() && !isCauseArriving;
+    }
+
+    private boolean isUnreadable() {
+        return !isRemoved() && cgroup.sample().isUnread(CgroupFile.MEMORY_EVENTS);
+    }
+
+    /** Returns the events that are in no child, tracked or forgotten. OOM events at the cgroup's own limit are explained too. */
+    long unexplained(OomEvent event) {
+        long unexplained = counter(event).current() - counter(event).forgotten();
+        for (int i = 0; i < children.size(); i++) {
+            unexplained -= children.get(i).counter(event).current();
+        }
+        return event == OomEvent.OOM ? unexplained - localOoms.current() : unexplained;
+    }
+
+    /** Returns the events in this cgroup and below that are not recorded yet. */
+    long unrecorded(OomEvent event) {
+        if (!isParent()) {
+            return counter(event).unrecorded();
+        }
+        long unrecorded = unexplained(event);
+        for (CgroupOomCounters child : children) {
+            unrecorded += child.unrecorded(event);
+        }
+        return unrecorded;
+    }
+
+    void markRemoved() {
+        limits.update(); // they may have been read after the last tick
+        state = State.REMOVED;
         removedAtAge = age;
     }
 
-    /** Returns true for a sandbox container, whose kills are the pod's. A container with a name is never a sandbox. */
-    boolean isSandbox() {
-        return container != null && named == null && container.isSandbox();
-    }
-
-    /** Returns true for a pod of several containers, of which one that is no init container has no cgroup. */
-    boolean lacksContainers() {
-        return pod != null
-                && isParent()
-                && pod.spec.allContainers().count() > 1
-                && pod.spec.containers().stream()
-                        .anyMatch(each ->
-                                children.stream().noneMatch(child -> each.name().equals(child.named)));
-    }
-
-    /** Returns the container's id; "" if it is not known, and for a pod or slice. */
-    String containerId() {
-        return Objects.requireNonNullElse(cgroup.name().containerId(), "");
-    }
-
-    /** Returns the container's name, or the start of its id; "" for a sandbox, or if no container is known. */
-    String name() {
-        if (named != null) {
-            return named;
-        }
-        return isSandbox() ? "" : container != null ? container.name() : CgroupName.shortId(containerId());
-    }
-
-    /** Returns where the cgroup's own kills are exported: for a pod, those without a container. */
-    OomTotals.Counts exportedCounts() {
-        if (pod == null || (named == null && !isParent())) {
-            return counts;
-        }
-        return named == null ? pod.unattributed : pod.container(named);
-    }
-
-    /** Takes over memory.events as this tick has read it. */
-    void updateEvents() {
-        age++;
-        updateCounters();
-        if (kills.isKnown) {
-            exportedCounts().setKnown();
+    /** Leaves the tree. The parent remembers the events, so that they do not become unexplained again. */
+    void forget() {
+        leaveEventsToParent();
+        if (parent != null) {
+            parent.children.remove(this);
         }
     }
 
-    /** Takes over the limits, and memory.events.local after an OOM. Call after {@link #updateEvents}, when these files are up to date. */
-    void updateDetails() {
-        long newLocalOoms = Value.ABSENT;
-        if (!isRemoved) {
-            updateLimits();
-        }
-        if (!isRemoved && ooms.isRising()) {
-            newLocalOoms = container == null
-                    ? cgroup.sample().memoryEventsLocal(MemoryEvents.OOM)
-                    : container.localEvents(MemoryEvents.OOM);
-            isLocalKnown = newLocalOoms != Value.ABSENT;
-        }
-        localOoms.update(newLocalOoms, isKilling());
-        innerLimit.startTick();
-    }
-
-    private void updateCounters() {
-        CgroupSample sample = cgroup.sample();
-        wasRead = !isRemoved && sample.memoryEvents(MemoryEvents.OOM_KILL) != Value.ABSENT;
-        if (wasRead) {
-            hasGroupKills = sample.memoryEvents(MemoryEvents.OOM_GROUP_KILL) != Value.ABSENT;
-            boolean wereReset = sample.memoryEvents(MemoryEvents.MAX) < max;
-            for (int i = 0; i < KEYS.length; i++) {
-                long value = sample.memoryEvents(KEYS[i]);
-                wereReset |= value != Value.ABSENT && value < counters[i].now;
-            }
-            if (wereReset) {
-                restartAtZero();
-            }
-            max = sample.memoryEvents(MemoryEvents.MAX);
-        }
-        for (int i = 0; i < KEYS.length; i++) {
-            counters[i].update(wasRead ? sample.memoryEvents(KEYS[i]) : Value.ABSENT, isKilling());
-            if (isRemoved) { // it cannot have counted less than its children, which were read after it
-                counters[i].add(Math.max(0, -unexplained(i)));
+    private void leaveEventsToParent() {
+        if (parent != null) {
+            for (OomEvent event : OomEvent.ALL) {
+                parent.counter(event).forget(counter(event).current());
             }
         }
     }
 
-    /**
-     * True if the kills of an OOM are still arriving, or those of a removed cgroup may wait for its pod's. A group kill can take many ticks, because
-     * the kernel writes a line about each process to a console.
-     */
-    private boolean isKilling() {
-        return isRemoved || kills.isRising();
+    /** A removed cgroup cannot have counted less than its children, which were read after it. */
+    private void catchUpWithChildren() {
+        for (OomEvent event : OomEvent.ALL) {
+            counter(event).addUnread(Math.max(0, -unexplained(event)));
+        }
     }
 
-    /** The kernel resets all counters if the memory controller is switched off and on. */
-    private void restartAtZero() {
-        for (int i = 0; i < counters.length; i++) {
-            if (parent != null) {
-                parent.counters[i].removed += counters[i].now;
+    /** Restarts at 0 if a counter has fallen. The kernel resets them all if the memory controller is switched off and on. */
+    private void followReset() {
+        long newLimitHits = cgroup.sample().memoryEvents(MemoryEvents.MAX);
+        boolean hasFallen = newLimitHits < limitHits;
+        limitHits = newLimitHits;
+        for (OomEvent event : OomEvent.ALL) {
+            long value = event.valueIn(cgroup);
+            hasFallen |= value != Value.ABSENT && value < counter(event).current();
+        }
+        if (hasFallen) {
+            leaveEventsToParent();
+            for (OomEvent event : OomEvent.ALL) {
+                counter(event).restartAtZero();
             }
-            counters[i].lowerBy(counters[i].now);
-        }
-        ooms.removed += localOoms.now;
-        localOoms.lowerBy(localOoms.now);
-    }
-
-    private void updateLimits() {
-        long newLimit = container == null
-                ? cgroup.sample().single(CgroupFile.MEMORY_MAX)
-                : container.limit(CgroupFile.MEMORY_MAX);
-        limit = newLimit == Value.ABSENT ? limit : newLimit;
-        long group = container == null ? cgroup.sample().single(CgroupFile.MEMORY_OOM_GROUP) : container.oomGroup();
-        oomGroup = group == Value.ABSENT ? oomGroup : group;
-    }
-
-    /** The OOM events of this tick that were not at the cgroup's own limit, but below it; 0 if that is unknown. */
-    long newOomsBelow() {
-        return isLocalKnown ? ooms.now - ooms.before - (localOoms.now - localOoms.before) : 0;
-    }
-
-    /** Returns true if the last OOM events were at the limit of a cgroup inside the container, and not at the container's own. */
-    boolean isLimitHitBelow() {
-        // memory.events.local is read later, and may have counted the event one tick before memory.events.
-        return ooms.hasRisen() && isLocalKnown && localOoms.ticksSinceRise > ooms.ticksSinceRise + 1;
-    }
-
-    /**
-     * Evaluates the first read of a cgroup that existed before. Call in each tick after all updates, children first.
-     *
-     * <p>If its parent was read in an earlier tick, the parent has counted the kills as those of a removed child. They stay there, because no
-     * exported count may fall.
-     */
-    void start() {
-        if (hasStarted || !kills.isKnown) {
-            return;
-        }
-        boolean existedBefore = predatesAgent || !(isParent() || cgroup.isSeenFromBirth());
-        CgroupOomCounters countedBy = existedBefore && parent != null && parent.hasCounted(this) ? parent : null;
-        if (countedBy != null && !isQuiet()) {
-            return; // an OOM must not be counted half by the parent
-        }
-        hasStarted = true;
-        if (countedBy != null) {
-            for (int i = 0; i < counters.length; i++) {
-                countedBy.counters[i].removed -= counters[i].now;
-                counters[i].recorded = counters[i].now;
-            }
-        }
-        if (predatesAgent) {
-            predatesAgent = false;
-            long earlierKills = kills.now - kills.recorded;
-            for (int i = 0; i < counters.length; i++) {
-                counters[i].startAt(counters[i].now, isParent() ? unexplained(i) : 0);
-            }
-            localOoms.startAt(localOoms.now, 0);
-            exportedCounts()
-                    .addKills(
-                            pod == null
-                                    ? earlierKills
-                                    : pod.deductCounted(isParent() ? Math.max(0, kills.removed) : earlierKills));
+            ooms.forget(localOoms.current());
+            localOoms.restartAtZero();
         }
     }
 
-    /**
-     * Returns true if this cgroup has counted kills of a new child as those of removed children. It has not if the child was created while the
-     * agent was down: then there is room for all of them.
-     */
-    private boolean hasCounted(CgroupOomCounters child) {
-        long known = kills.removed;
-        for (CgroupOomCounters other : children) {
-            known += other.hasStarted ? other.kills.now : 0;
-        }
-        boolean fitsInRemoved = !child.isNewSinceSave && kills.removed >= child.kills.now;
-        return hasStarted && (fitsInRemoved || known + child.kills.now > kills.now);
+    OomCounter counter(OomEvent event) {
+        return switch (event) {
+            case KILL -> kills;
+            case GROUP_KILL -> groupKills;
+            case OOM -> ooms;
+        };
     }
 
-    /** Returns true for a pod or a slice. */
+    /** Includes removed children until they are forgotten. */
+    List<CgroupOomCounters> children() {
+        return children;
+    }
+
+    /** True if all kills that the counters show can be recorded now. */
+    boolean isComplete() {
+        return state == State.COMPLETE || state == State.FINISHED;
+    }
+
+    boolean isRemoved() {
+        return state == State.REMOVED || state == State.FINISHED;
+    }
+
+    boolean isFinished() {
+        return state == State.FINISHED;
+    }
+
+    /** True if some kills of an OOM may be recorded before the others have arrived. */
+    boolean hasWaitedTooLong() {
+        return hasWaitedTooLong;
+    }
+
+    int age() {
+        return age;
+    }
+
+    boolean isInFirstTick() {
+        return age == 1;
+    }
+
+    /** True for a pod or a slice. */
     boolean isParent() {
         return switch (cgroup.role()) {
             case KUBEPODS, QOS, POD -> true;
@@ -300,136 +277,11 @@ final class CgroupOomCounters {
         };
     }
 
-    /** Returns the events of this cgroup and its children that are not recorded yet. */
-    long unrecorded(int counter) {
-        if (!isParent()) {
-            return counters[counter].now - counters[counter].recorded;
-        }
-        long unrecorded = unexplained(counter);
-        for (CgroupOomCounters child : children) {
-            unrecorded += child.unrecorded(counter);
-        }
-        return unrecorded;
+    boolean isPod() {
+        return pod != null && isParent();
     }
 
-    /** Returns the events of a pod or slice that neither a child nor a limit of its own explains. */
-    long unexplained(int counter) {
-        long unexplained = counters[counter].now - counters[counter].removed;
-        for (int i = 0; i < children.size(); i++) {
-            unexplained -= children.get(i).counters[counter].now;
-        }
-        return counters[counter] == ooms ? unexplained - localOoms.now : unexplained;
-    }
-
-    /**
-     * Returns the unexplained events that must belong to removed children. Those that a pod has counted since the previous tick may belong to a
-     * container that was created after the last listing.
-     */
-    long ofRemovedChildren(int counter) {
-        long earlier = counters[counter].before - counters[counter].removed - (counter == OOMS ? localOoms.before : 0);
-        for (int i = 0; i < children.size(); i++) {
-            CgroupOomCounters child = children.get(i);
-            earlier -= child.age > 1 ? child.counters[counter].before : child.counters[counter].now;
-        }
-        return Math.max(0, pod == null ? unexplained(counter) : Math.min(earlier, unexplained(counter)));
-    }
-
-    /** Returns how many group kills have caused the unrecorded kills: at least one in each container. */
-    long leastGroupKills() {
-        long inChildren = 0;
-        for (CgroupOomCounters child : children) {
-            inChildren += child.leastGroupKills();
-        }
-        long least = Math.max(inChildren, unrecorded(KILLS) > 0 ? 1 : 0);
-        return Math.max(least, unrecorded(GROUP_KILLS));
-    }
-
-    /**
-     * Finds out if all kills of an OOM have arrived: one OOM may kill many processes, and the counters of a pod and its containers are
-     * not read at the same moment. If they have not risen since the previous tick, they are complete and fit together. Call for parents
-     * first.
-     */
-    void updateComplete() {
-        if (!isRemoved || parent == null) {
-            isComplete = hasSettled();
-            return;
-        }
-        // Its last kills may be among those that its pod has counted in this tick, which wait for the next listing.
-        boolean mayGetMore = age == removedAtAge + 1 && parent.pod != null && parent.kills.isRising();
-        isComplete = parent.isComplete && !mayGetMore;
-    }
-
-    private boolean hasSettled() {
-        // In a pod, a new container may be killed before it is found. A slice has no such children, because a pod's
-        // first container starts long after the pod's cgroup was created.
-        boolean isQuiet = pod == null ? wasRead || !kills.isKnown : isQuiet();
-        for (int i = 0; i < children.size(); i++) {
-            CgroupOomCounters child = children.get(i);
-            if (child.isUnreadable()) {
-                return false; // it may have counted them
-            }
-            isQuiet &= child.isQuiet();
-        }
-        mayBeSplit = ticksWaiting >= MAX_TICKS_TO_WAIT;
-        ticksWaiting = isQuiet ? 0 : ticksWaiting + 1;
-        return isQuiet || ticksWaiting > MAX_TICKS_TO_WAIT;
-    }
-
-    private boolean isUnreadable() {
-        return !isRemoved && cgroup.sample().isUnread(CgroupFile.MEMORY_EVENTS);
-    }
-
-    private boolean isQuiet() {
-        boolean isUpToDate = wasRead || isRemoved || !kills.isKnown;
-        // A pod's saved state has its newest kills, but not their OOM events. Those rise in the first tick after a
-        // restart.
-        boolean isCauseArriving = age == 1 && hasStarted && ooms.isRising();
-        return isUpToDate && !kills.isRising() && !groupKills.isRising() && !isCauseArriving;
-    }
-
-    /** Returns true if the last OOMs have killed single processes, so that nothing more belongs to them. */
-    boolean isEachKillAnOom() {
-        return hasStarted && (oomGroup == 0 || isLimitHitBelow());
-    }
-
-    /**
-     * Returns true if the last OOM has killed the whole pod, because its memory.oom.group is 1. The kernel then counts the group kill only there
-     * (mem_cgroup_get_oom_group of mm/memcontrol.c, Linux 6.12). An OOM at the container's own limit never does that.
-     */
-    private boolean isKilledWithPod() {
-        return pod != null && parent != null && parent.oomGroup == 1 && !ooms.hasRisen();
-    }
-
-    /** Returns true if this kernel counts group kills (since Linux 5.17). A removed cgroup may never have been read, but a parent has. */
-    private boolean countsGroupKills() {
-        return (kills.isKnown || parent == null) ? hasGroupKills : parent.countsGroupKills();
-    }
-
-    /**
-     * Returns how many OOM events caused the kills. oom_kill counts processes. In a group kill the kernel counts the first victim twice, and
-     * the event in oom_group_kill (mm/oom_kill.c, oom_kill_process, Linux 6.12).
-     */
-    long incidents(long newKills, long newGroupKills) {
-        if (newGroupKills > 0 || newKills <= 0) {
-            return Math.max(0, newGroupKills);
-        }
-        if (isKilledWithPod()) {
-            return 0; // the pod has counted the event
-        }
-        if (isEachKillAnOom()) {
-            return newKills;
-        }
-        boolean isRest = mayBeSplit || (parent != null && parent.mayBeSplit);
-        return !countsGroupKills() ? 1 : isRest ? 0 : newKills;
-    }
-
-    /** Call when a removed cgroup is forgotten. Its parent remembers what it has counted. */
-    void close() {
-        if (parent != null) {
-            for (int i = 0; i < counters.length; i++) {
-                parent.counters[i].removed += counters[i].now;
-            }
-            parent.children.remove(this);
-        }
+    boolean isSlice() {
+        return pod == null && isParent();
     }
 }

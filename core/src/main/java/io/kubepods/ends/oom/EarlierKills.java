@@ -51,11 +51,11 @@ public final class EarlierKills {
         if (first.pod == null) {
             return;
         }
-        if (first.isParent() && first.kills.removed > 0) {
-            long events = Math.max(1, first.groupKills.removed);
-            counted.put(first.pod.uid, new Counted(events, first.ooms.removed, first.localOoms.now));
-        } else if (!first.isParent() && first.groupKills.now > 0) {
-            counted.put(first.containerId(), new Counted(1, first.ooms.now, 0));
+        if (first.isParent() && first.kills.forgotten() > 0) {
+            long events = Math.max(1, first.groupKills.forgotten());
+            counted.put(first.pod.uid, new Counted(events, first.ooms.forgotten(), first.localOoms.current()));
+        } else if (!first.isParent() && first.groupKills.current() > 0) {
+            counted.put(first.owner.containerId(), new Counted(1, first.ooms.current(), 0));
         }
     }
 

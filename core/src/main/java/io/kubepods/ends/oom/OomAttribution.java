@@ -1,8 +1,8 @@
 package io.kubepods.ends.oom;
 
-import static io.kubepods.ends.oom.CgroupOomCounters.GROUP_KILLS;
-import static io.kubepods.ends.oom.CgroupOomCounters.KILLS;
-import static io.kubepods.ends.oom.CgroupOomCounters.OOMS;
+import static io.kubepods.ends.oom.OomEvent.GROUP_KILL;
+import static io.kubepods.ends.oom.OomEvent.KILL;
+import static io.kubepods.ends.oom.OomEvent.OOM;
 
 import io.kubepods.ends.oom.OomHistory.Report;
 import io.kubepods.linux.cgroup.CgroupName;
@@ -13,94 +13,156 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the container of kills that only its pod or slice has counted, because the container was removed before it was read again.
+ * Finds the container for kills that only its pod has counted, because the container was removed before it was read again. The kills are
+ * added to that container's counters, and the ledger then records them like any others.
+ *
+ * <p>If the whole pod was removed, only its slice has counted the kills. The same steps then find the pod first.
  */
 final class OomAttribution {
+    private final TrackedCgroups cgroups;
     private final OomHistory history;
-    private final BiFunction<CgroupOomCounters, String, CgroupOomCounters> addRemoved;
+    private final PodSource source;
 
-    /** @param addRemoved adds a cgroup that was removed before this agent could read it, by its parent and name */
-    OomAttribution(OomHistory history, BiFunction<CgroupOomCounters, String, CgroupOomCounters> addRemoved) {
+    OomAttribution(TrackedCgroups cgroups, OomHistory history, PodSource source) {
+        this.cgroups = cgroups;
         this.history = history;
-        this.addRemoved = addRemoved;
+        this.source = source;
     }
 
     /**
-     * Assigns what a pod or slice has counted but none of its children to a child that was removed: the one that the kernel log names, the
-     * one whose OOM was read in part, or the only one. Otherwise it stays with the pod, without a container.
+     * Gives the unexplained kills of a pod or slice to its removed children, in this order:
      *
-     * @param mayHaveUnseenChildren true if the only child that is known to be removed need not be the right one
+     * <ol>
+     *   <li>to the children that the kernel log names,
+     *   <li>to a child that was removed when only a part of its kills had been read,
+     *   <li>to the only removed child,
+     *   <li>to an unknown child. Its kills are exported for the pod, without a container.
+     * </ol>
+     *
+     * @param downtime null unless the kills may be from while the agent was down
      */
-    void assignToRemoved(CgroupOomCounters parent, PodSource source, boolean mayHaveUnseenChildren) {
-        if (parent.unexplained(KILLS) <= 0 && parent.unexplained(GROUP_KILLS) <= 0) {
-            long withoutKill = Math.max(0, parent.unexplained(OOMS));
-            parent.ooms.removed += parent.ooms.hasRisen() ? 0 : withoutKill;
+    void assignUnexplainedKills(CgroupOomCounters parent, @Nullable Downtime downtime) {
+        if (parent.unexplained(KILL) <= 0 && parent.unexplained(GROUP_KILL) <= 0) {
+            forgetOomsWithoutKill(parent);
             return;
         }
-        long[] left = {
-            parent.ofRemovedChildren(KILLS), parent.ofRemovedChildren(GROUP_KILLS), parent.ofRemovedChildren(OOMS)
-        };
+        UnexplainedEvents left = new UnexplainedEvents(parent);
         if (parent.pod != null) {
             assignToLoggedContainers(parent, parent.pod, left);
         } else {
-            assignToLoggedPods(parent, source, left);
+            assignToLoggedPods(parent, left);
         }
-        CgroupOomCounters unfinished = null;
-        for (CgroupOomCounters child : parent.children) {
-            if (child.isRemoved && child.unrecorded(KILLS) > 0) {
-                long groupKills = child.leastGroupKills() - child.unrecorded(GROUP_KILLS);
-                assign(left, child, 0, groupKills, child.ooms.hasRisen() ? 0 : 1);
-                unfinished = child;
-            }
+        CgroupOomCounters partlyRead = completePartlyReadChildren(parent, left);
+        if (left.kills() == 0 && left.groupKills() == 0) {
+            return;
         }
-        if (left[KILLS] > 0 || left[GROUP_KILLS] > 0) {
-            CgroupOomCounters child = unfinished != null && left[GROUP_KILLS] == 0
-                    ? unfinished
-                    : mayHaveUnseenChildren
-                            ? addRemoved.apply(parent, "")
-                            : removedChild(parent, source, parent.incidents(left[KILLS], left[GROUP_KILLS]));
-            assign(left, child, left[KILLS], left[GROUP_KILLS], left[OOMS]);
+        if (partlyRead != null && left.groupKills() == 0) { // another group kill would be another incident
+            left.giveAllTo(partlyRead);
+        } else if (downtime != null && downtime.mayHideChildOf(parent)) {
+            left.giveAllTo(cgroups.addNeverRead(parent, ""));
+        } else {
+            CgroupOomCounters only = onlyRemovedChild(parent, left);
+            left.giveAllTo(only != null ? only : addUnknownChild(parent));
         }
     }
 
-    private static void assign(long[] left, CgroupOomCounters child, long... most) {
-        for (int i = 0; i < left.length; i++) {
-            long events = Math.max(0, Math.min(left[i], most[i]));
-            child.counters[i].add(events);
-            left[i] -= events;
-            if (i == OOMS && !child.isParent()) {
-                child.localOoms.add(events);
-            }
+    /** An OOM event that is not followed by a kill must not become the cause of a later kill. */
+    private static void forgetOomsWithoutKill(CgroupOomCounters parent) {
+        if (!parent.ooms.hasRisenRecently()) {
+            parent.ooms.forget(Math.max(0, parent.unexplained(OOM)));
         }
     }
 
-    private void assignToLoggedContainers(CgroupOomCounters parent, PodOoms pod, long[] left) {
+    /** Returns null unless all suspects are instances of one container, or there is just one suspect. */
+    private @Nullable CgroupOomCounters onlyRemovedChild(CgroupOomCounters parent, UnexplainedEvents left) {
+        List<CgroupOomCounters> suspects = parent.children().stream()
+                .filter(child -> child.isRemoved() && !child.owner.isSandbox() && !hasGroupKillInLog(child))
+                .toList();
+        if (suspects.isEmpty()) {
+            return null;
+        }
+        CgroupOomCounters newest = suspects.get(suspects.size() - 1);
+        String name = newest.owner.name();
+        boolean isOnlyOne = suspects.size() == 1
+                || (!name.isEmpty()
+                        && suspects.stream().allMatch(each -> each.owner.name().equals(name)));
+        // A container usually ends with its first incident, but a pod can have many.
+        boolean explainsAll =
+                newest.isParent() || suspects.size() >= IncidentCount.of(parent, left.kills(), left.groupKills());
+        return isOnlyOne && explainsAll ? newest : null;
+    }
+
+    /** A group kill ends a container, so kills that the log has lost were in another one. */
+    private boolean hasGroupKillInLog(CgroupOomCounters child) {
+        return child.pod != null
+                && !child.isParent()
+                && child.groupKills.current() > 0
+                && history.reports(child.pod.uid).stream()
+                        .anyMatch(report -> report.containerId().equals(child.owner.containerId()));
+    }
+
+    /** If the pod's spec has only one container, the child gets its name. */
+    private CgroupOomCounters addUnknownChild(CgroupOomCounters parent) {
+        CgroupOomCounters unknown = cgroups.addNeverRead(parent, "");
+        Pod pod = parent.pod == null ? null : source.find(parent.pod.uid);
+        if (pod != null && !pod.info().onlyContainer().isEmpty()) {
+            unknown.owner.identifyAs(pod.info().onlyContainer());
+        }
+        return unknown;
+    }
+
+    /** Gives each removed child with unrecorded kills the group kills and the OOM event that it lacks. Returns the last such child, or null. */
+    private static @Nullable CgroupOomCounters completePartlyReadChildren(
+            CgroupOomCounters parent, UnexplainedEvents left) {
+        CgroupOomCounters last = null;
+        for (CgroupOomCounters child : parent.children()) {
+            if (child.isRemoved() && child.unrecorded(KILL) > 0) {
+                long missingGroupKills = leastGroupKills(child) - child.unrecorded(GROUP_KILL);
+                long missingOoms = child.ooms.hasRisenRecently() ? 0 : 1;
+                left.giveTo(child, 0, missingGroupKills, missingOoms);
+                last = child;
+            }
+        }
+        return last;
+    }
+
+    /** Returns how many group kills have caused the unrecorded kills: at least one in each container. */
+    private static long leastGroupKills(CgroupOomCounters counters) {
+        long inChildren = 0;
+        for (CgroupOomCounters child : counters.children()) {
+            inChildren += leastGroupKills(child);
+        }
+        long least = Math.max(inChildren, counters.unrecorded(KILL) > 0 ? 1 : 0);
+        return Math.max(least, counters.unrecorded(GROUP_KILL));
+    }
+
+    private void assignToLoggedContainers(CgroupOomCounters parent, PodOoms pod, UnexplainedEvents left) {
         groupBy(history.reports(pod.uid), Report::containerId).forEach((id, reports) -> {
-            CgroupOomCounters found = child(parent, each -> each.containerId().equals(id));
-            if (left[KILLS] > 0 && (found == null || found.isRemoved)) {
-                assignReports(left, found == null ? addRemoved.apply(parent, id) : found, reports);
+            CgroupOomCounters child =
+                    findChild(parent, each -> each.owner.containerId().equals(id));
+            if (left.kills() > 0 && (child == null || child.isRemoved())) {
+                assignReports(reports, child == null ? cgroups.addNeverRead(parent, id) : child, left);
             }
         });
     }
 
-    private void assignToLoggedPods(CgroupOomCounters slice, PodSource source, long[] left) {
+    private void assignToLoggedPods(CgroupOomCounters slice, UnexplainedEvents left) {
         groupBy(history.reports(), Report::podUid).forEach((uid, reports) -> {
-            CgroupOomCounters found = child(slice, each -> each.pod != null && each.pod.uid.equals(uid));
-            if (left[KILLS] > 0 && (found == null ? wasIn(slice, reports.get(0), source) : found.isRemoved)) {
-                assignReports(left, found == null ? addRemoved.apply(slice, "pod" + uid) : found, reports);
+            CgroupOomCounters child = findChild(slice, each -> each.pod != null && each.pod.uid.equals(uid));
+            if (left.kills() > 0 && (child == null ? happenedIn(slice, reports.get(0)) : child.isRemoved())) {
+                assignReports(reports, child == null ? cgroups.addNeverRead(slice, "pod" + uid) : child, left);
             }
         });
     }
 
     /** The nodes of a kind cluster share one log, in which each has a prefix. There, only the API knows whose pod it was. */
-    private static boolean wasIn(CgroupOomCounters slice, Report report, PodSource source) {
+    private boolean happenedIn(CgroupOomCounters slice, Report report) {
         String path = Objects.requireNonNullElse(report.victim().taskMemcg(), "");
         int start = path.indexOf(slice.cgroup.path() + "/");
         QosClass ofSlice = Objects.requireNonNullElse(slice.cgroup.name().qos(), QosClass.GUARANTEED);
@@ -108,57 +170,19 @@ final class OomAttribution {
                 && (start == 0 || (start > 0 && source.find(report.podUid()) != null));
     }
 
-    private static void assignReports(long[] left, CgroupOomCounters child, List<Report> reports) {
+    /** Gives the child what the log has, but its counters lack. Each report is one OOM. */
+    private static void assignReports(List<Report> reports, CgroupOomCounters child, UnexplainedEvents left) {
         long kills = reports.stream().mapToLong(report -> report.kills().size()).sum();
-        assign(
-                left,
-                child,
-                kills - child.unrecorded(KILLS),
-                reports.size() - child.unrecorded(GROUP_KILLS),
-                reports.size());
+        long ooms = reports.size();
+        left.giveTo(child, kills - child.unrecorded(KILL), ooms - child.unrecorded(GROUP_KILL), ooms);
     }
 
     private static Map<String, List<Report>> groupBy(List<Report> reports, Function<Report, String> key) {
         return reports.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static @Nullable CgroupOomCounters child(CgroupOomCounters parent, Predicate<CgroupOomCounters> wanted) {
-        return parent.children.stream().filter(wanted).findAny().orElse(null);
-    }
-
-    /**
-     * Returns the child in which unexplained kills must have happened: the only one that was removed, or the pod's only container. Instances
-     * of one container count as one, and sandboxes are ignored. Without such a child, returns a new one without a name.
-     */
-    private CgroupOomCounters removedChild(CgroupOomCounters parent, PodSource source, long incidents) {
-        CgroupOomCounters only = null;
-        int found = 0;
-        for (CgroupOomCounters child : parent.children) {
-            if (child.isRemoved && !child.isSandbox() && !hasEndInLog(child)) {
-                boolean isSame =
-                        only == null || (!only.name().isEmpty() && only.name().equals(child.name()));
-                only = child;
-                found = isSame ? found + 1 : Integer.MIN_VALUE;
-            }
-        }
-        // A container usually ends with its first OOM, but a pod can have many.
-        if (only != null && found >= (only.isParent() ? 1 : incidents)) {
-            return only;
-        }
-        CgroupOomCounters unknown = addRemoved.apply(parent, "");
-        Pod pod = parent.pod == null ? null : source.find(parent.pod.uid);
-        if (pod != null && !pod.info().onlyContainer().isEmpty()) {
-            unknown.named = pod.info().onlyContainer();
-        }
-        return unknown;
-    }
-
-    /** A group kill ends a container, so kills that the log has lost were in another one. */
-    private boolean hasEndInLog(CgroupOomCounters child) {
-        return child.pod != null
-                && !child.isParent()
-                && child.groupKills.now > 0
-                && history.reports(child.pod.uid).stream()
-                        .anyMatch(report -> report.containerId().equals(child.containerId()));
+    private static @Nullable CgroupOomCounters findChild(
+            CgroupOomCounters parent, Predicate<CgroupOomCounters> wanted) {
+        return parent.children().stream().filter(wanted).findAny().orElse(null);
     }
 }

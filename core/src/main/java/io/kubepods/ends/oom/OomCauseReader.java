@@ -3,12 +3,16 @@ package io.kubepods.ends.oom;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.MemoryEvents;
 import io.kubepods.linux.cgroup.NestedCgroups;
 import io.kubepods.linux.kernel.KernelDirectories;
 import io.kubepods.measure.node.ContainerState;
 import java.util.List;
 
-/** Runs a tick of the {@link OomLedger}, and reads the files that show which limit has caused a kill. */
+/**
+ * Runs a tick of the {@link OomLedger}. It updates each cgroup's counters from memory.events. If they rise, it reads the files that show which
+ * limit was hit. This cannot wait until the kill is recorded, because the cgroup may be removed by then.
+ */
 public final class OomCauseReader {
     /**
      * A runtime usually sets a container's limits shortly after it has created the cgroup, so they are read in the first three ticks.
@@ -30,54 +34,71 @@ public final class OomCauseReader {
         reader.onNewEvents(ledger::eventsChanged);
     }
 
-    /** Call after each memory.events was read, parents before children. */
+    /** Expects that this tick has read memory.events already, parents before children. */
     public void tick(long now) {
-        List<CgroupOomCounters> active = ledger.beginTick(now);
-        for (int i = active.size() - 1; i >= 0; i--) { // children first
-            CgroupOomCounters counters = active.get(i);
-            counters.updateEvents();
-            if (!counters.isRemoved) {
-                readDetails(counters, now);
-            }
-            counters.updateDetails();
-            if (!counters.isRemoved) {
-                readBelow(counters, now);
+        List<CgroupOomCounters> awake = ledger.beginTick();
+        for (int i = awake.size() - 1; i >= 0; i--) { // children first
+            CgroupOomCounters counters = awake.get(i);
+            counters.update();
+            if (!counters.isRemoved()) {
+                readCause(counters, now);
             }
         }
-        ledger.endTick();
+        ledger.endTick(now);
     }
 
-    private void readDetails(CgroupOomCounters counters, long now) {
-        Cgroup inner = counters.container == null ? null : counters.container.inner();
+    private void readCause(CgroupOomCounters counters, long now) {
         // Writing memory.max can kill before the write returns; inotify reports the change only afterwards.
-        if (counters.age <= TICKS_WITH_LIMIT_READS || counters.kills.isRising()) {
-            reader.readAnew(counters.cgroup, CgroupFile.oomLimits(), now);
-            if (inner != null) {
-                reader.readAnew(inner, CgroupFile.oomLimits(), now);
-            }
+        if (counters.kills.isRising() || counters.age() <= TICKS_WITH_LIMIT_READS) {
+            readLimits(counters, now);
         }
         if (counters.ooms.isRising()) {
-            reader.read(counters.cgroup, LOCAL_EVENTS, now);
-            if (inner != null) {
-                reader.read(inner, LOCAL_EVENTS, now);
-            }
+            counters.localOoms.update(readLocalOoms(counters, now));
+        }
+        counters.limits.update();
+
+        ContainerState container = counters.owner.container();
+        // A process in the container, such as Docker or systemd, may have created cgroups with their own limits.
+        if (container != null && InnerLimit.newOoms(counters) > 0) {
+            counters.limits.inner.search(counters, nested.withOoms(container.processes(), now));
+        }
+        // Files of earlier containers in a memory volume may have filled the pod's limit.
+        if (counters.isPod() && UnattributedMemory.isNeeded(counters)) {
+            readMemoryStats(counters, now);
+            counters.limits.unattributedMemory.update(counters);
         }
     }
 
-    /** Reads the cgroups inside a container, or the memory of a pod's containers. */
-    private void readBelow(CgroupOomCounters counters, long now) {
-        ContainerState container = counters.container;
-        if (container != null && counters.newOomsBelow() > 0) {
-            List<Cgroup> inside = nested.withOoms(container.processes(), now);
-            counters.innerLimit.search(container, inside, counters.newOomsBelow(), counters.ooms.before);
-        } else if (container == null && counters.pod != null && UnattributedMemory.isNeeded(counters)) {
-            reader.read(counters.cgroup, MEMORY_STAT, now);
-            for (CgroupOomCounters child : counters.children) {
-                if (!child.isRemoved) {
-                    reader.read(child.cgroup, MEMORY_STAT, now);
-                }
+    /** With crun, a container has an inner cgroup with its processes and the same limits. Both are read. */
+    private void readLimits(CgroupOomCounters counters, long now) {
+        reader.readAnew(counters.cgroup, CgroupFile.oomLimits(), now);
+        ContainerState container = counters.owner.container();
+        Cgroup inner = container == null ? null : container.inner();
+        if (inner != null) {
+            reader.readAnew(inner, CgroupFile.oomLimits(), now);
+        }
+    }
+
+    /** Returns the OOM events at the cgroup's own limit. */
+    private long readLocalOoms(CgroupOomCounters counters, long now) {
+        reader.read(counters.cgroup, LOCAL_EVENTS, now);
+        ContainerState container = counters.owner.container();
+        if (container == null) {
+            return counters.cgroup.sample().memoryEventsLocal(MemoryEvents.OOM);
+        }
+        Cgroup inner = container.inner();
+        if (inner != null) {
+            reader.read(inner, LOCAL_EVENTS, now);
+        }
+        return container.localEvents(MemoryEvents.OOM);
+    }
+
+    private void readMemoryStats(CgroupOomCounters pod, long now) {
+        reader.read(pod.cgroup, MEMORY_STAT, now);
+        for (CgroupOomCounters container : pod.children()) {
+            if (!container.isRemoved()) {
+                reader.read(container.cgroup, MEMORY_STAT, now);
             }
-            counters.unattributedMemory.update(counters);
         }
     }
 }

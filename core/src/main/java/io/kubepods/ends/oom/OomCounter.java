@@ -2,89 +2,154 @@ package io.kubepods.ends.oom;
 
 import io.kubepods.linux.cgroup.Value;
 
-/**
- * One counter of memory.events by the last two reads, and how much of it is accounted for.
- */
+/** One counter of a cgroup's memory.events in this tick and the previous one, and how much of it is recorded. */
 final class OomCounter {
     /** The kernel may count a kill some ticks after the OOM event, because it first writes a report to a console. */
     private static final int RECENT_TICKS = 5;
 
-    /** How much of this cgroup's counter is already recorded. */
-    long recorded;
+    private long current;
+    private long previous;
+    private long recorded;
 
-    /** Counted by children that were removed. The kernel keeps their events in this cgroup's counter. */
-    long removed;
+    /** The events of forgotten children. The kernel keeps them in this cgroup's counter. */
+    private long forgotten;
 
-    /** The values in this tick and in the previous one. */
-    long now;
-
-    long before;
     private long beforeRecentTicks;
-    int ticksSinceRise = RECENT_TICKS;
+    private int ticksSinceRise = RECENT_TICKS;
+    private Reading reading = Reading.NEVER;
 
-    /** True if the counter has ever been read. */
-    boolean isKnown;
-
-    /** Continues from this value, which is recorded and does not count as a rise. */
-    void startAt(long value, long ofRemoved) {
-        now = value;
-        before = value;
-        beforeRecentTicks = value;
-        recorded = value;
-        removed = ofRemoved;
+    private enum Reading {
+        NEVER,
+        CURRENT,
+        /** The last read had no value. */
+        STALE
     }
 
-    /**
-     * Call once for each tick.
-     *
-     * @param value the kernel's value; {@link Value#ABSENT} if it was not read
-     * @param goesOn true if the last OOM may still be killing processes. Then its events stay recent.
-     */
-    void update(long value, boolean goesOn) {
-        before = now;
-        ticksSinceRise += goesOn ? 0 : 1;
+    /** @param isKilling true if the last OOM may still be killing processes. Then its events stay recent. */
+    void startTick(boolean isKilling) {
+        previous = current;
+        ticksSinceRise += isKilling ? 0 : 1;
+    }
+
+    /** @param value the kernel's value; {@link Value#ABSENT} if it could not be read */
+    void update(long value) {
         if (value != Value.ABSENT) {
-            isKnown = true;
-            now = value;
-            markRise();
+            reading = Reading.CURRENT;
+            current = value;
+            noteRise();
+        } else if (reading == Reading.CURRENT) {
+            reading = Reading.STALE;
         }
     }
 
-    /** Adds events that happened in a removed cgroup after its last read. */
-    void add(long events) {
-        now += events;
-        markRise();
-        before = now;
+    /** Adds events that happened in a removed cgroup after its last read. They are due at once. */
+    void addUnread(long events) {
+        current += events;
+        noteRise();
+        previous = current;
     }
 
-    private void markRise() {
-        if (now > before) {
-            beforeRecentTicks = hasRisen() ? beforeRecentTicks : before;
+    private void noteRise() {
+        if (isRising()) {
+            beforeRecentTicks = hasRisenRecently() ? beforeRecentTicks : previous;
             ticksSinceRise = 0;
         }
     }
 
-    /** Continues with values that are lower by {@code value}, because the kernel has restarted at 0. */
-    void lowerBy(long value) {
-        now -= value;
-        before -= value;
-        beforeRecentTicks -= value;
-        recorded -= value;
-        removed -= value;
+    long current() {
+        return current;
     }
 
-    /** Returns true if the counter rose in this tick. */
+    long previous() {
+        return previous;
+    }
+
+    boolean wasEverRead() {
+        return reading != Reading.NEVER;
+    }
+
+    /** True if the last read had a value. */
+    boolean hasValue() {
+        return reading == Reading.CURRENT;
+    }
+
+    /** True if only an earlier read had a value. */
+    boolean isStale() {
+        return reading == Reading.STALE;
+    }
+
+    /** Returns by how much the counter rose in this tick. */
+    long rise() {
+        return current - previous;
+    }
+
     boolean isRising() {
-        return now > before;
+        return current > previous;
     }
 
-    /** Returns true if the counter rose in one of the last ticks. */
-    boolean hasRisen() {
+    boolean hasRisenRecently() {
         return ticksSinceRise < RECENT_TICKS;
     }
 
-    /** Returns the value before the last ticks, whose OOM events may still need a cause. */
+    int ticksSinceRise() {
+        return ticksSinceRise;
+    }
+
+    /** Returns the value before the recent ticks, whose OOM events may still be needed as a cause. */
     long beforeRecentTicks() {
-        return hasRisen() ? beforeRecentTicks : now;
+        return hasRisenRecently() ? beforeRecentTicks : current;
+    }
+
+    long recorded() {
+        return recorded;
+    }
+
+    long unrecorded() {
+        return current - recorded;
+    }
+
+    /** Returns the unrecorded events that have waited for at least one tick. */
+    long due() {
+        return previous - recorded;
+    }
+
+    void markDueRecorded() {
+        recorded = previous;
+    }
+
+    void markAllRecorded() {
+        recorded = current;
+    }
+
+    long forgotten() {
+        return forgotten;
+    }
+
+    /** Notes that no tracked child explains these events any more. */
+    void forget(long events) {
+        forgotten += events;
+    }
+
+    /** Notes that forgotten events belong to a child that is tracked now. */
+    void giveBackToChild(long events) {
+        forgotten -= events;
+    }
+
+    /** Continues from this value, which is recorded and does not count as a rise. */
+    void startAt(long value, long ofForgottenChildren) {
+        current = value;
+        previous = value;
+        beforeRecentTicks = value;
+        recorded = value;
+        forgotten = ofForgottenChildren;
+    }
+
+    /** Follows the kernel, which has reset the counter. All differences stay, so that unrecorded events are not lost. */
+    void restartAtZero() {
+        previous -= current;
+        beforeRecentTicks -= current;
+        recorded -= current;
+        forgotten -= current;
+        current = 0;
     }
 }

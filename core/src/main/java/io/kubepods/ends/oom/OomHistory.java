@@ -201,14 +201,14 @@ public final class OomHistory {
         return reports.stream().filter(report -> report.podUid.equals(podUid)).toList();
     }
 
-    /**
-     * Removes and returns the oldest report of an OOM in the container; null if there is none.
-     *
-     * @param containerId "" for an OOM that belongs to the whole pod
-     */
+    /** Removes and returns the oldest report of an OOM in the container; null if there is none. For an unknown container, any of its pod fits. */
     @Nullable
-    Report takeReport(String podUid, String containerId) {
-        for (Report report : reports(podUid)) {
+    Report takeReport(CgroupOomCounters container) {
+        if (container.pod == null) {
+            return null;
+        }
+        String containerId = container.owner.containerId();
+        for (Report report : reports(container.pod.uid)) {
             if (containerId.isEmpty() || report.containerId.equals(containerId)) {
                 reports.remove(report);
                 return report;
@@ -234,20 +234,20 @@ public final class OomHistory {
         }
     }
 
-    /** @param kills {@link Value#ABSENT} if several OOM events were read together */
+    /** @param kills {@link Value#ABSENT} if several OOM events were read together. Then only the report has the number. */
     OomIncident add(CgroupOomCounters container, OomLimit limit, long kills, @Nullable Report report) {
         PodOoms pod = container.pod;
         OomIncident incident = new OomIncident(
                 report == null
                         ? Instant.ofEpochMilli(tick == 0 ? wallMillis.getAsLong() : readMillis)
                         : clock.toInstant(report.nanos, wallMillis.getAsLong()),
-                pod == null ? "" : pod.namespace,
-                pod == null ? "" : pod.name,
+                pod == null ? "" : pod.namespace(),
+                pod == null ? "" : pod.name(),
                 pod == null ? "" : pod.uid,
-                container.name(),
-                container.containerId(),
+                container.owner.name(),
+                container.owner.containerId(),
                 limit.cause(),
-                kills,
+                kills == Value.ABSENT && report != null ? report.kills.size() : kills,
                 limit.bytes(),
                 limit.source(),
                 limit.unattributedBytes(),

@@ -34,17 +34,17 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         OomKill victim = report == null ? null : report.victim();
         Role level = victim == null ? null : levelInLog(victim);
         OomCause cause = cause(container, level == null ? levelByCounters(container, afterRestart) : level);
-        PodSpec spec = container.pod == null ? PodSpec.NONE : container.pod.spec;
+        PodSpec spec = container.pod == null ? PodSpec.NONE : container.pod.spec();
         long bytes = switch (cause) {
-            case INNER_LIMIT -> container.innerLimit.found().bytes();
-            case CONTAINER_LIMIT -> container.limit;
+            case INNER_LIMIT -> container.limits.inner.found(container).bytes();
+            case CONTAINER_LIMIT -> container.limits.memoryMax();
             case POD_LIMIT -> limitAbove(container, Role.POD);
             case QOS_LIMIT -> limitAbove(container, Role.QOS);
             case NODE_ALLOCATABLE -> limitAbove(container, Role.KUBEPODS);
             case NODE, UNKNOWN -> Value.ABSENT;
         };
         String source = switch (cause) {
-            case INNER_LIMIT -> container.innerLimit.found().path();
+            case INNER_LIMIT -> container.limits.inner.found(container).path();
             case CONTAINER_LIMIT ->
                 isPodsLimitAsLow(container, spec)
                         ? OomIncident.ownLimitAnd(PodMemoryLimit.of(spec))
@@ -91,7 +91,7 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
     }
 
     private static OomCause cause(CgroupOomCounters container, Role level) {
-        boolean hasOwnLimit = container.pod == null || container.pod.spec.hasOwnMemoryLimit(container.name());
+        boolean hasOwnLimit = container.pod == null || container.pod.spec().hasOwnMemoryLimit(container.owner.name());
         boolean fillsPod = isOnlyContainerWithPodsLimit(container)
                 && unattributedMemory(container, OomCause.POD_LIMIT) == Value.ABSENT;
         return cause(level, hasOwnLimit, fillsPod);
@@ -121,89 +121,89 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
     }
 
     private static Role levelByCounters(CgroupOomCounters container, boolean afterRestart) {
-        Role lowest = container.pod != null && container.ooms.hasRisen() ? Role.CONTAINER : Role.OUTSIDE;
+        Role lowest = container.pod != null && container.ooms.hasRisenRecently() ? Role.CONTAINER : Role.OUTSIDE;
         int levels = lowest == Role.OUTSIDE ? 0 : 1;
         for (CgroupOomCounters at = container.parent; at != null; at = at.parent) {
-            if (at.localOoms.hasRisen() && !hasLaterOomAbove(at)) {
+            if (at.localOoms.hasRisenRecently() && !hasLaterOomAbove(at)) {
                 // An OOM at one level only kills below it, so the lowest level is the most certain.
                 lowest = levels == 0 ? at.cgroup.role() : lowest;
                 levels++;
             }
         }
         boolean isUnseen = levels == 0 && (container.parent == null || container.pod == null);
-        boolean wasPodRemoved = container.parent != null && container.parent.isRemoved;
+        boolean wasPodRemoved = container.parent != null && container.parent.isRemoved();
         if (isUnseen || (afterRestart && (levels > 1 || wasPodRemoved))) {
             return Role.UNKNOWN;
         }
-        return lowest == Role.CONTAINER && container.isLimitHitBelow() ? Role.NESTED : lowest;
+        return lowest == Role.CONTAINER && InnerLimit.wasHit(container) ? Role.NESTED : lowest;
     }
 
     /** A QoS slice has many pods, so its earlier OOM has probably killed another one. */
     private static boolean hasLaterOomAbove(CgroupOomCounters slice) {
         return slice.cgroup.role() == Role.QOS
                 && slice.parent != null
-                && slice.parent.localOoms.ticksSinceRise < slice.localOoms.ticksSinceRise;
+                && slice.parent.localOoms.ticksSinceRise() < slice.localOoms.ticksSinceRise();
     }
 
     private static boolean isOnlyContainerWithPodsLimit(CgroupOomCounters container) {
         CgroupOomCounters pod = container.parent;
-        if (pod == null || container.name().isEmpty()) {
+        if (pod == null || container.owner.name().isEmpty()) {
             return false;
         }
-        if (!Value.isNumber(pod.limit)) { // the pod came and went while no agent ran
-            return pod.isRemoved
+        if (!Value.isNumber(pod.limits.memoryMax())) { // the pod came and went while no agent ran
+            return pod.isRemoved()
                     && pod.pod != null
-                    && pod.pod.spec.allContainers().count() == 1;
+                    && pod.pod.spec().allContainers().count() == 1;
         }
-        for (CgroupOomCounters other : pod.children) {
-            if (!other.isRemoved
+        for (CgroupOomCounters other : pod.children()) {
+            if (!other.isRemoved()
                     && !looksLikeSandbox(other, pod)
-                    && !other.name().equals(container.name())
+                    && !other.owner.name().equals(container.owner.name())
                     && !mayBeNextInstance(other, container)) {
                 return false;
             }
         }
         // If a pod has a limit, the kubelet gives each container one. Here it was not read, or not yet written by the
         // runtime.
-        return !Value.isNumber(container.limit) || container.limit == pod.limit;
+        return !Value.isNumber(container.limits.memoryMax()) || container.limits.memoryMax() == pod.limits.memoryMax();
     }
 
     /** In a crash loop the container's next instance often runs before the API has named it. */
     private static boolean mayBeNextInstance(CgroupOomCounters running, CgroupOomCounters killed) {
-        return killed.isRemoved && running.named == null && killed.pod != null && !killed.pod.namespace.isEmpty();
+        return killed.isRemoved() && !running.owner.isNamed() && killed.pod != null && killed.pod.isNamed();
     }
 
     /** A sandbox is only recognised by its process, which is read by a scrape. It has no limit, and is created before the containers. */
     private static boolean looksLikeSandbox(CgroupOomCounters child, CgroupOomCounters pod) {
-        return child.isSandbox()
-                || (child.named == null
-                        && child.limit == Value.MAX
-                        && pod.children.stream().noneMatch(sibling -> sibling.cgroup.id() < child.cgroup.id()));
+        return child.owner.isSandbox()
+                || (!child.owner.isNamed()
+                        && child.limits.memoryMax() == Value.MAX
+                        && pod.children().stream().noneMatch(sibling -> sibling.cgroup.id() < child.cgroup.id()));
     }
 
     /** Returns the bytes of the pod's limit that none of its containers used; {@link Value#ABSENT} if they did not matter. */
     private static long unattributedMemory(CgroupOomCounters container, OomCause cause) {
         CgroupOomCounters pod = container.parent;
-        return cause == OomCause.POD_LIMIT
-                        && pod != null
-                        && UnattributedMemory.isLarge(pod.unattributedMemory.atOom, pod.limit)
-                ? pod.unattributedMemory.atOom
-                : Value.ABSENT;
+        if (cause != OomCause.POD_LIMIT || pod == null) {
+            return Value.ABSENT;
+        }
+        long bytes = pod.limits.unattributedMemory.atOom();
+        return UnattributedMemory.isLarge(bytes, pod.limits.memoryMax()) ? bytes : Value.ABSENT;
     }
 
     private static boolean isPodsLimitAsLow(CgroupOomCounters container, PodSpec spec) {
         CgroupOomCounters pod = container.parent;
         return spec.podLevel().limits().hasMemory()
                 && pod != null
-                && Value.isNumber(pod.limit)
-                && pod.limit <= container.limit;
+                && Value.isNumber(pod.limits.memoryMax())
+                && pod.limits.memoryMax() <= container.limits.memoryMax();
     }
 
     /** Returns memory.max of the pod or slice above. */
     private static long limitAbove(CgroupOomCounters container, Role role) {
         for (CgroupOomCounters at = container.parent; at != null; at = at.parent) {
             if (at.cgroup.role() == role) {
-                return at.limit;
+                return at.limits.memoryMax();
             }
         }
         return Value.ABSENT;
@@ -212,7 +212,7 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
     /** Returns the path of the cgroup whose limit was hit, below the container's; "" if it is not inside the container. */
     private static String pathInContainer(CgroupOomCounters container, OomKill victim) {
         String path = victim.oomMemcg() == null ? "" : victim.oomMemcg();
-        String id = container.containerId();
+        String id = container.owner.containerId();
         int below = id.isEmpty() || !path.contains(id) ? -1 : path.indexOf('/', path.indexOf(id));
         return below < 0 ? "" : path.substring(below + 1);
     }

@@ -3,9 +3,10 @@ package io.kubepods.ends.oom;
 import io.kubepods.ends.oom.log.OomLogReader;
 import io.kubepods.model.Gap;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,37 @@ public record OomState(
         if (pods.stream().map(Pod::uid).distinct().count() < pods.size()) {
             throw new IllegalArgumentException("duplicate pod uid");
         }
+    }
+
+    static OomState of(
+            String bootId, List<CgroupOomCounters> cgroups, OomTotals totals, OomHistory history, ScrapedOoms scraped) {
+        List<Account> accounts = new ArrayList<>();
+        List<Quiet> quiet = new ArrayList<>();
+        for (CgroupOomCounters counters : cgroups) {
+            Account account = Account.of(counters);
+            if (counters.pod == null || !account.isZero()) {
+                accounts.add(account);
+            } else if (!counters.owner.isSandbox()) {
+                quiet.add(Quiet.of(account));
+            }
+        }
+        return new OomState(
+                bootId,
+                history.logPosition(),
+                accounts,
+                totals.savePods(),
+                totals.saveSlices(),
+                history.incidents(),
+                history.saveClock(),
+                idsOf(cgroups, each -> each.cgroup.hasLeftOutChildren()),
+                history.gaps().all(),
+                quiet,
+                idsOf(cgroups, Downtime::lacksContainers),
+                scraped.save());
+    }
+
+    private static List<Long> idsOf(List<CgroupOomCounters> cgroups, Predicate<CgroupOomCounters> which) {
+        return cgroups.stream().filter(which).map(each -> each.cgroup.id()).toList();
     }
 
     /** Keeps the incidents and the pods' counts. The cgroups, the kernel log and the monotonic clock start again. */
@@ -92,7 +124,7 @@ public record OomState(
      * @param containerId "" for a pod or a slice
      * @param name the container's name; "" if it had none
      * @param kills the part of the kernel's counter that is recorded, like groupKills, ooms and localOoms
-     * @param goneKills what removed children had counted, like goneGroupKills and goneOoms
+     * @param goneKills what forgotten children had counted, like goneGroupKills and goneOoms
      * @param counts the counts of a container without a name
      */
     public record Account(
@@ -113,23 +145,25 @@ public record OomState(
             notNegative(id, parent, kills, groupKills, ooms, localOoms);
         }
 
-        static Account of(CgroupOomCounters cgroup) {
-            // A pod's own kills are those that its containers do not explain, so that all of its count is recorded.
-            boolean isPod = cgroup.pod != null && cgroup.isParent();
+        static Account of(CgroupOomCounters counters) {
+            KillOwner owner = counters.owner;
             return new Account(
-                    cgroup.cgroup.id(),
-                    cgroup.parent == null ? 0 : cgroup.parent.cgroup.id(),
-                    cgroup.pod == null ? "" : cgroup.pod.uid,
-                    cgroup.containerId(),
-                    Objects.requireNonNullElse(cgroup.named, ""),
-                    isPod ? cgroup.kills.now : Math.max(0, cgroup.kills.recorded),
-                    cgroup.isParent() ? cgroup.groupKills.now : Math.max(0, cgroup.groupKills.recorded),
-                    Math.max(0, cgroup.ooms.beforeRecentTicks()),
-                    Math.max(0, cgroup.localOoms.beforeRecentTicks()),
-                    cgroup.kills.removed,
-                    cgroup.groupKills.removed,
-                    cgroup.ooms.removed,
-                    cgroup.isParent() || cgroup.named != null ? Counts.NONE : cgroup.counts.save());
+                    counters.cgroup.id(),
+                    counters.parent == null ? 0 : counters.parent.cgroup.id(),
+                    counters.pod == null ? "" : counters.pod.uid,
+                    owner.containerId(),
+                    owner.isNamed() ? owner.name() : "",
+                    // A pod's own kills are those that its containers do not explain, so all of its count is recorded.
+                    counters.isPod() ? counters.kills.current() : Math.max(0, counters.kills.recorded()),
+                    counters.isParent() ? counters.groupKills.current() : Math.max(0, counters.groupKills.recorded()),
+                    Math.max(0, counters.ooms.beforeRecentTicks()),
+                    Math.max(0, counters.localOoms.beforeRecentTicks()),
+                    counters.kills.forgotten(),
+                    counters.groupKills.forgotten(),
+                    counters.ooms.forgotten(),
+                    counters.isParent() || owner.isNamed()
+                            ? Counts.NONE
+                            : owner.ownCounts().save());
         }
 
         boolean isZero() {
@@ -137,15 +171,17 @@ public record OomState(
         }
 
         /** Continues these counts. The opposite of {@link #of}. */
-        void restore(CgroupOomCounters cgroup) {
-            cgroup.hasStarted = true;
-            cgroup.kills.startAt(kills, goneKills);
-            cgroup.groupKills.startAt(groupKills, goneGroupKills);
-            cgroup.ooms.startAt(ooms, goneOoms);
-            cgroup.localOoms.startAt(localOoms, 0);
-            if (!cgroup.isParent()) {
-                cgroup.counts.restore(counts);
-                cgroup.named = name.isEmpty() ? null : name;
+        void restore(CgroupOomCounters counters) {
+            counters.firstRead.restored();
+            counters.kills.startAt(kills, goneKills);
+            counters.groupKills.startAt(groupKills, goneGroupKills);
+            counters.ooms.startAt(ooms, goneOoms);
+            counters.localOoms.startAt(localOoms, 0);
+            if (!counters.isParent()) {
+                counters.owner.ownCounts().restore(counts);
+                if (!name.isEmpty()) {
+                    counters.owner.identifyAs(name);
+                }
             }
         }
     }

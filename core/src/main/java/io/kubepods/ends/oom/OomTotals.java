@@ -24,6 +24,7 @@ public final class OomTotals {
     /** Counts of a deleted pod or slice are kept for 5 minutes: for the last scrapes, and for a successor of the same name. */
     private static final long KEPT_NANOS = 300_000_000_000L;
 
+    private final OomChanges changes;
     private final List<PodOoms> allPods = new ArrayList<>();
     private final Map<String, PodOoms> podsByUid = new HashMap<>();
 
@@ -192,6 +193,10 @@ public final class OomTotals {
         }
     }
 
+    OomTotals(OomChanges changes) {
+        this.changes = changes;
+    }
+
     /** Series of containers that exist or have a name. Those of deleted pods stay for 5 minutes. */
     public List<OomSeries> containers() {
         return containers;
@@ -215,17 +220,16 @@ public final class OomTotals {
     void updateSeries(List<SliceState> shownSlices, List<CgroupOomCounters> containerCounters) {
         Set<OomSeries> series = new LinkedHashSet<>(); // pods of the same name have the same series
         for (PodOoms pod : allPods) {
-            series.add(new OomSeries(pod.namespace, pod.name, "", pod.unattributed));
-            pod.byName.forEach((name, counts) -> series.add(new OomSeries(pod.namespace, pod.name, name, counts)));
+            pod.addSeriesTo(series);
         }
         for (CgroupOomCounters counters : containerCounters) {
-            ContainerState container = counters.container;
+            ContainerState container = counters.owner.container();
             PodOoms pod = counters.pod;
-            if (container == null || pod == null || counters.isRemoved || counters.named != null) {
+            if (container == null || pod == null || counters.isRemoved() || counters.owner.isNamed()) {
                 continue;
             }
             if (!container.isNamed() && !container.isSandbox() && !container.isStarting()) {
-                series.add(new OomSeries(pod.namespace, pod.name, container.name(), counters.counts));
+                series.add(new OomSeries(pod.namespace(), pod.name(), container.name(), counters.owner.ownCounts()));
             }
         }
         List<OomSeries> newSeries = List.copyOf(series);
@@ -256,11 +260,7 @@ public final class OomTotals {
 
     boolean hasCgroup(String podUid) {
         PodOoms pod = podsByUid.get(podUid);
-        return pod != null && pod.cgroups > 0;
-    }
-
-    int podCount() {
-        return allPods.size();
+        return pod != null && !pod.isDeleted();
     }
 
     private Counts slice(String path) {
@@ -270,7 +270,7 @@ public final class OomTotals {
     /** Call for each cgroup of a pod and of its containers that was created. */
     PodOoms cgroupAdded(String uid) {
         PodOoms pod = pod(uid);
-        pod.cgroups++;
+        pod.cgroupAdded();
         return pod;
     }
 
@@ -293,7 +293,7 @@ public final class OomTotals {
 
     void updateNamesOfDeleted(PodSource source) {
         for (PodOoms pod : allPods) {
-            if (pod.cgroups == 0) {
+            if (pod.isDeleted()) {
                 pod.updateName(source, allPods);
             }
         }
@@ -301,20 +301,24 @@ public final class OomTotals {
 
     /**
      * Assigns waiting counts to containers that have a name now. Forgets deleted pods and slices after 5 minutes, and pods without OOMs at
-     * once. Returns true if a count has moved or was forgotten.
+     * once.
      */
-    boolean endTick(PodSource source, long now) {
-        boolean changed = false;
+    void endTick(PodSource source, long now) {
+        boolean hasCountChanged = false;
         for (int i = allPods.size() - 1; i >= 0; i--) {
             PodOoms pod = allPods.get(i);
-            changed |= pod.assignNameless(source, now);
-            if (pod.cgroups == 0 && (now - pod.deletedAt >= KEPT_NANOS || pod.isZero())) {
+            hasCountChanged |= pod.assignNameless(source, now);
+            if (pod.isDeleted() && (pod.nanosSinceDeletion(now) >= KEPT_NANOS || pod.isZero())) {
                 podsByUid.remove(allPods.remove(i).uid);
-                changed |= !pod.isZero();
+                changes.markSeriesOutdated();
+                hasCountChanged |= !pod.isZero();
             }
         }
-        changed |= !sliceRemovedAt.isEmpty() && forgetSlices(now);
-        return changed;
+        hasCountChanged |= !sliceRemovedAt.isEmpty() && forgetSlices(now);
+        if (hasCountChanged) {
+            changes.markSeriesOutdated();
+            changes.markUnsaved();
+        }
     }
 
     private boolean forgetSlices(long now) {
@@ -330,7 +334,7 @@ public final class OomTotals {
     List<OomState.Pod> savePods() {
         Set<Counts> saved = new HashSet<>();
         return allPods.stream()
-                .map(pod -> pod.save(saved.add(pod.unattributed)))
+                .map(pod -> pod.save(saved.add(pod.unattributed())))
                 .toList();
     }
 
@@ -343,9 +347,7 @@ public final class OomTotals {
     /** Restores all counts. Pods and slices whose cgroups do not appear were deleted while the agent was down. */
     void restore(OomState state, long now) {
         for (OomState.Pod saved : state.pods()) {
-            PodOoms pod = pod(saved.uid());
-            pod.restore(saved, now, allPods);
-            pod.deletedAt = now;
+            pod(saved.uid()).restore(saved, now, allPods);
         }
         state.slices().forEach((path, counts) -> {
             slice(path).restore(counts);
@@ -357,7 +359,7 @@ public final class OomTotals {
     /** Limits are saved only in the incidents. In earlier versions, so are the times. */
     private void restoreEvent(OomIncident incident, boolean hasTimes) {
         for (PodOoms pod : allPods) {
-            Counts counts = pod.byName.getOrDefault(incident.container(), pod.unattributed);
+            Counts counts = pod.containerOrUnattributed(incident.container());
             boolean isCounted = hasTimes
                     ? incident.time().equals(counts.last(incident.cause()))
                     : counts.incidents(incident.cause()) > 0;

@@ -7,6 +7,7 @@ import io.kubepods.model.kubelet.PodSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,30 +20,30 @@ final class PodOoms {
 
     final String uid;
     /** By the container's name. */
-    Map<String, Counts> byName = new LinkedHashMap<>();
+    private Map<String, Counts> byName = new LinkedHashMap<>();
 
     /** Kills and OOM events that cannot be assigned to a container. */
-    Counts unattributed = new Counts();
+    private Counts unattributed = new Counts();
 
     /** Containers, running or removed, that the API has not named yet, by id. */
     private final Map<String, Nameless> nameless = new LinkedHashMap<>();
 
     /** "" until the API has named the pod. */
-    String namespace = "";
+    private String namespace = "";
 
     /** The uid until the API has named the pod. */
-    String name;
+    private String name;
 
     /** {@link PodSpec#NONE} until the API has shown it. */
-    PodSpec spec = PodSpec.NONE;
+    private PodSpec spec = PodSpec.NONE;
 
-    /** The number of existing cgroups of the pod and its containers. A pod without cgroups is deleted. */
-    int cgroups;
-    /** When the last of them was removed, in nanoseconds. */
-    long deletedAt;
+    /** The number of tracked cgroups of the pod and its containers. A pod without cgroups is deleted. */
+    private int cgroups;
+    /** When the last of them was forgotten, in nanoseconds. */
+    private long deletedAt;
 
     /** The last tick in which the ledger updates the counters of its cgroups. */
-    long awakeUntil;
+    private long awakeUntil;
 
     /** Kills in these counts that the counters of a returned cgroup have too. */
     private long killsBeforeReturn;
@@ -53,6 +54,61 @@ final class PodOoms {
     PodOoms(String uid) {
         this.uid = uid;
         name = uid;
+    }
+
+    String namespace() {
+        return namespace;
+    }
+
+    String name() {
+        return name;
+    }
+
+    boolean isNamed() {
+        return !namespace.isEmpty();
+    }
+
+    PodSpec spec() {
+        return spec;
+    }
+
+    void cgroupAdded() {
+        cgroups++;
+    }
+
+    void cgroupForgotten(long now) {
+        cgroups--;
+        deletedAt = now;
+    }
+
+    boolean isDeleted() {
+        return cgroups == 0;
+    }
+
+    long nanosSinceDeletion(long now) {
+        return now - deletedAt;
+    }
+
+    void stayAwakeUntil(long tick) {
+        awakeUntil = tick;
+    }
+
+    boolean isAwakeIn(long tick) {
+        return tick <= awakeUntil;
+    }
+
+    /** Adds the pod's own series, and one for each container name. */
+    void addSeriesTo(Set<OomSeries> series) {
+        series.add(new OomSeries(namespace, name, "", unattributed));
+        byName.forEach((container, counts) -> series.add(new OomSeries(namespace, name, container, counts)));
+    }
+
+    Counts unattributed() {
+        return unattributed;
+    }
+
+    Counts containerOrUnattributed(String containerName) {
+        return byName.getOrDefault(containerName, unattributed);
     }
 
     Counts container(String containerName) {
@@ -91,20 +147,6 @@ final class PodOoms {
     String nameOf(String containerId, PodSource source) {
         Pod found = source.find(uid);
         return found == null ? null : found.nameOf(containerId);
-    }
-
-    /**
-     * Returns where a container's new kills are counted. If the API knows the pod but not yet the container, they wait for its name:
-     * moving them from a series with the id to one with the name would look like a second increase.
-     */
-    Counts countsFor(CgroupOomCounters container, long now) {
-        if (container.named != null) {
-            return container(container.named);
-        }
-        if (container.isSandbox() || container.containerId().isEmpty()) {
-            return unattributed;
-        }
-        return namespace.isEmpty() ? container.counts : nameless(container.containerId(), now);
     }
 
     /** Returns the counts of a container without a name. */
@@ -162,6 +204,7 @@ final class PodOoms {
     }
 
     void restore(OomState.Pod saved, long now, List<PodOoms> all) {
+        deletedAt = now; // unless the first tick finds its cgroups
         setName(saved.namespace(), saved.name(), all);
         unattributed.restore(saved.unattributed());
         saved.containers().forEach((container, counts) -> container(container).restore(counts));

@@ -11,65 +11,58 @@ import java.util.Objects;
 final class SavedCgroups {
     private final Map<OomState.Identity, OomState.Account> accounts = new LinkedHashMap<>();
     private final List<Long> partlyRead;
-    private final List<Long> lackingContainers;
-
-    interface Ledger {
-        CgroupOomCounters addRemoved(CgroupOomCounters parent, String name, long id);
-    }
 
     SavedCgroups(OomState state) {
         for (OomState.Account account : state.allAccounts()) {
             accounts.put(new OomState.Identity(account.id(), account.podUid(), account.containerId()), account);
         }
         partlyRead = Objects.requireNonNullElse(state.partlyRead(), List.of());
-        lackingContainers = Objects.requireNonNullElse(state.lackingContainers(), List.of());
     }
 
-    /** Continues the counters of a cgroup that was just found. */
-    void restore(CgroupOomCounters counters, boolean isAfterFirstTick) {
+    /** Continues the counters of a cgroup that the first tick has found. */
+    void restore(CgroupOomCounters counters) {
         Cgroup cgroup = counters.cgroup;
         Cgroup parent = cgroup.parent();
         String uid = Objects.requireNonNullElse(cgroup.name().podUid(), "");
-        OomState.Account account = accounts.remove(new OomState.Identity(cgroup.id(), uid, counters.containerId()));
+        OomState.Account account =
+                accounts.remove(new OomState.Identity(cgroup.id(), uid, counters.owner.containerId()));
         if (account != null) {
             account.restore(counters);
+        } else if (parent != null && !partlyRead.contains(parent.id())) {
+            counters.firstRead.createdDuringDowntime();
         }
-        counters.isNewSinceSave =
-                account == null && !isAfterFirstTick && parent != null && !partlyRead.contains(parent.id());
     }
 
     boolean hasPod(String uid) {
         return accounts.keySet().stream().anyMatch(cgroup -> cgroup.podUid().equals(uid));
     }
 
-    boolean lackedContainers(CgroupOomCounters pod) {
-        return lackingContainers.contains(pod.cgroup.id());
-    }
-
     /** Adds cgroups that were removed while the agent was down, for their last kills. Call when all existing cgroups are known. */
-    void addRemoved(List<CgroupOomCounters> all, Ledger ledger) {
+    void addRemoved(TrackedCgroups cgroups) {
         Map<Long, CgroupOomCounters> byId = new HashMap<>();
-        all.stream().filter(CgroupOomCounters::isParent).forEach(parent -> byId.put(parent.cgroup.id(), parent));
+        cgroups.all().stream()
+                .filter(CgroupOomCounters::isParent)
+                .forEach(parent -> byId.put(parent.cgroup.id(), parent));
         for (OomState.Account account : accounts.values()) {
             CgroupOomCounters parent = byId.get(account.parent());
             if (parent == null || !account.containerId().isEmpty()) {
                 continue;
             }
             if (!account.podUid().isEmpty()) {
-                CgroupOomCounters pod = ledger.addRemoved(parent, "pod" + account.podUid(), account.id());
+                CgroupOomCounters pod = cgroups.addRemoved(parent, "pod" + account.podUid(), account.id());
                 account.restore(pod);
                 byId.put(account.id(), pod);
             } else { // a QoS slice, whose pods are counted in the slice above from now on
-                parent.kills.removed += account.goneKills();
-                parent.groupKills.removed += account.goneGroupKills();
-                parent.ooms.removed += account.goneOoms() + account.localOoms();
+                parent.kills.forget(account.goneKills());
+                parent.groupKills.forget(account.goneGroupKills());
+                parent.ooms.forget(account.goneOoms() + account.localOoms());
                 byId.put(account.id(), parent);
             }
         }
         for (OomState.Account account : accounts.values()) {
             CgroupOomCounters pod = byId.get(account.parent());
             if (pod != null && !account.containerId().isEmpty()) {
-                account.restore(ledger.addRemoved(pod, account.containerId(), account.id()));
+                account.restore(cgroups.addRemoved(pod, account.containerId(), account.id()));
             }
         }
         accounts.clear();

@@ -6,14 +6,21 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.Workload;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The series of kubepods_ooms_total. An OOM first waits for its names, and is then counted in one {@link DelayedCount}. It never moves to another
- * series, because Prometheus would count it again there.
+ * The series of kubepods_ooms_total. Each OOM that the ledger records takes three steps:
+ *
+ * <ol>
+ *   <li>It waits until the API has named its pod and container, for at most 60 s. It can never move to another series later, because
+ *       Prometheus would count it again there.
+ *   <li>It is counted in the {@link DelayedCount} with these names.
+ *   <li>That series shows it. A new series first stays at 0 for 70 s, so that Prometheus sees the increase.
+ * </ol>
  */
 public final class ScrapedOoms {
     static final int MAX_SERIES = 500;
@@ -22,13 +29,17 @@ public final class ScrapedOoms {
             FairShare.byNamespace(each -> each.key().namespace());
 
     private final PodSource pods;
-    private final Predicate<String> hasCgroup;
+    private final Predicate<String> podExists;
+
+    /** The OOMs that wait for their names. */
     private final List<Waiting> waiting = new ArrayList<>();
 
     /** The series with the newest OOM comes first. */
     private final List<DelayedCount> series = new ArrayList<>();
 
+    /** A copy of {@link #series} for scrapes. */
     private List<DelayedCount> exported = List.of();
+
     private long dropped;
 
     /**
@@ -46,39 +57,34 @@ public final class ScrapedOoms {
      */
     public record Uncounted(Key key, String podUid, String containerId) {}
 
+    /** The part of the state file for these series. */
     public record Saved(List<DelayedCount.Saved> series, List<Uncounted> uncounted) {}
 
     private record Waiting(Uncounted oom, long since) {}
 
-    /** @param hasCgroup takes the uid of a pod */
-    ScrapedOoms(PodSource pods, Predicate<String> hasCgroup) {
+    /** @param podExists tests by its uid whether a pod still has a cgroup */
+    ScrapedOoms(PodSource pods, Predicate<String> podExists) {
         this.pods = pods;
-        this.hasCgroup = hasCgroup;
+        this.podExists = podExists;
     }
 
+    /** Lets an OOM wait for its names. If the API has them, the same tick counts it. */
     void add(OomIncident oom, long now) {
-        String container = oom.hasIdForName() ? "" : oom.container();
+        boolean lacksName = oom.hasIdForName();
+        String container = lacksName ? "" : oom.container();
         Key key = new Key(
                 oom.namespace(),
                 Workload.NONE,
                 oom.pod(),
                 container,
                 oom.cause().label());
-        String idToName = oom.hasIdForName() ? oom.containerId() : "";
-        waiting.add(new Waiting(new Uncounted(key, oom.podUid(), idToName), now));
+        waiting.add(new Waiting(new Uncounted(key, oom.podUid(), lacksName ? oom.containerId() : ""), now));
     }
 
     /** Returns true if the state has changed, and must be saved. */
     boolean tick(long now) {
-        boolean hasChanged = !waiting.isEmpty() && waiting.removeIf(each -> countIfNamed(each, now));
-        for (int i = series.size() - 1; i >= 0; i--) {
-            DelayedCount count = series.get(i);
-            hasChanged |= count.tick(hasCgroup.test(count.podUid()), now);
-            if (count.hasExpired(now)) {
-                series.remove(i);
-                hasChanged = true;
-            }
-        }
+        boolean hasChanged = countNamedOoms(now);
+        hasChanged |= tickSeries(now);
         if (hasChanged) {
             dropped += FAIR.trim(series, MAX_SERIES).size();
             exported = List.copyOf(series);
@@ -86,24 +92,50 @@ public final class ScrapedOoms {
         return hasChanged;
     }
 
-    /** Returns false if the OOM must wait longer. */
-    private boolean countIfNamed(Waiting each, long now) {
-        Uncounted oom = each.oom;
-        Pod pod = pods.find(oom.podUid);
-        Key key = pod == null ? oom.key : named(oom, pod);
-        boolean lacksPod = pod == null && !oom.podUid.isEmpty();
-        boolean lacksContainer = key.container.isEmpty() && !oom.containerId.isEmpty();
-        if ((lacksPod || lacksContainer) && now - each.since < PodOoms.NAMEABLE_NANOS) {
-            return false;
+    /** Counts each OOM that has its names, or has waited long enough. Returns true if there was one. */
+    private boolean countNamedOoms(long now) {
+        if (waiting.isEmpty()) {
+            return false; // a steady tick must not allocate an iterator
         }
-        DelayedCount count = Objects.requireNonNullElseGet(find(key), () -> new DelayedCount(key));
-        count.increment(oom.podUid);
-        series.remove(count);
-        series.add(0, count);
-        return true;
+        boolean hasCounted = false;
+        for (Iterator<Waiting> all = waiting.iterator(); all.hasNext(); ) {
+            Waiting next = all.next();
+            Uncounted oom = next.oom;
+            Pod pod = pods.find(oom.podUid);
+            Key key = pod == null ? oom.key : keyFromApi(oom, pod);
+            boolean lacksPod = pod == null && !oom.podUid.isEmpty();
+            boolean lacksContainer = key.container.isEmpty() && !oom.containerId.isEmpty();
+            if ((!lacksPod && !lacksContainer) || now - next.since >= PodOoms.NAMEABLE_NANOS) {
+                count(key, oom.podUid);
+                all.remove();
+                hasCounted = true;
+            }
+        }
+        return hasCounted;
     }
 
-    private static Key named(Uncounted oom, Pod pod) {
+    private void count(Key key, String podUid) {
+        DelayedCount count = Objects.requireNonNullElseGet(find(key), () -> new DelayedCount(key));
+        count.increment(podUid);
+        series.remove(count);
+        series.add(0, count);
+    }
+
+    /** Lets the series rise, and removes expired ones. Returns true if one has risen or expired. */
+    private boolean tickSeries(long now) {
+        boolean hasChanged = false;
+        for (int i = series.size() - 1; i >= 0; i--) {
+            DelayedCount count = series.get(i);
+            hasChanged |= count.tick(podExists.test(count.podUid()), now);
+            if (count.hasExpired(now)) {
+                series.remove(i);
+                hasChanged = true;
+            }
+        }
+        return hasChanged;
+    }
+
+    private static Key keyFromApi(Uncounted oom, Pod pod) {
         String container = oom.containerId.isEmpty() ? oom.key.container : pod.nameOf(oom.containerId);
         return new Key(
                 pod.namespace(),

@@ -20,7 +20,7 @@ public final class UnattributedMemory {
     private long atStart = Value.ABSENT;
 
     /** When the pod last reached its limit; {@link Value#ABSENT} if unknown, or if it has not. */
-    long atOom = Value.ABSENT;
+    private long atOom = Value.ABSENT;
 
     /** Returns the bytes by the files that were read last; {@link Value#ABSENT} if memory.stat of the pod or a container is not known. */
     public static long of(Cgroup pod) {
@@ -46,14 +46,18 @@ public final class UnattributedMemory {
         return Value.isNumber(bytes) && Value.isNumber(podLimit) && bytes >= podLimit / PARTS_OF_LIMIT;
     }
 
+    long atOom() {
+        return atOom;
+    }
+
     /** True if a container was created in the pod, or the pod's limit was hit. */
     static boolean isNeeded(CgroupOomCounters pod) {
-        return Value.isNumber(pod.limit) && (hasNewContainer(pod) || pod.localOoms.isRising());
+        return Value.isNumber(pod.limits.memoryMax()) && (hasNewContainer(pod) || pod.localOoms.isRising());
     }
 
     private static boolean hasNewContainer(CgroupOomCounters pod) {
-        for (int i = 0; i < pod.children.size(); i++) {
-            if (pod.children.get(i).age == 1) {
+        for (int i = 0; i < pod.children().size(); i++) {
+            if (pod.children().get(i).isInFirstTick()) {
                 return true;
             }
         }

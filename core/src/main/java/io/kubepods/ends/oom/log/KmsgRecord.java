@@ -22,13 +22,10 @@ final class KmsgRecord {
     private static final int LEVELS = 8;
 
     private byte[] bytes = {};
-    long priority;
-    /** Counts the records since boot. */
-    long sequence;
-    /** Time since boot without suspend. Close to CLOCK_MONOTONIC, but not equal. */
-    long timestampUsec;
-    /** True if the text continues a line from another record. Other records may be between the two. */
-    boolean isFragment;
+    private long priority;
+    private long sequence;
+    private long timestampUsec;
+    private boolean isFragment;
 
     private int from;
     private int to;
@@ -56,6 +53,25 @@ final class KmsgRecord {
         from = headerEnd + 1;
         to = end;
         return true;
+    }
+
+    long priority() {
+        return priority;
+    }
+
+    /** Counts the records since boot. */
+    long sequence() {
+        return sequence;
+    }
+
+    /** Time since boot without suspend. Close to CLOCK_MONOTONIC, but not equal. */
+    long timestampUsec() {
+        return timestampUsec;
+    }
+
+    /** True if the text continues a line from another record. Other records may be between the two. */
+    boolean isFragment() {
+        return isFragment;
     }
 
     /** Returns false for a record from a process. A container with access to /dev/kmsg can write any text. */

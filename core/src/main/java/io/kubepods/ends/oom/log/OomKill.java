@@ -83,9 +83,9 @@ public record OomKill(
         }
         String numbers = line.group(4);
         return new OomKill(
-                record.sequence,
-                record.sequence,
-                record.timestampUsec,
+                record.sequence(),
+                record.sequence(),
+                record.timestampUsec(),
                 Role.VICTIM,
                 line.group(1).equals("Out") ? Scope.NODE : Scope.CGROUP,
                 Integer.parseInt(line.group(2)),

@@ -175,7 +175,7 @@ public final class OomLogReader {
     }
 
     void accept(KmsgRecord next) {
-        long sequence = next.sequence;
+        long sequence = next.sequence();
         if (expected != NONE && sequence < expected) {
             return; // already read: the log was reopened
         }
@@ -187,7 +187,7 @@ public final class OomLogReader {
             endReport();
         }
         expected = sequence + 1;
-        timestampUsec = next.timestampUsec;
+        timestampUsec = next.timestampUsec();
         if (next.isFromKernel()) {
             parse(next);
             return;
@@ -199,14 +199,14 @@ public final class OomLogReader {
     }
 
     private void parse(KmsgRecord next) {
-        if (next.isFragment) {
+        if (next.isFragment()) {
             // The kernel prints a kill's line in one call. A fragment that looks like one is part of a cgroup's name.
             if (line.append(next)) {
                 parseSplitLine(next);
             }
             return;
         }
-        boolean mayBeMemory = isOpen(next.sequence);
+        boolean mayBeMemory = isOpen(next.sequence());
         if (!mayBeMemory && !next.contains(KILL) && !next.contains(GROUP_START)) {
             return;
         }
@@ -216,7 +216,7 @@ public final class OomLogReader {
             killed(kill);
         } else if (INVOKED.matcher(text).lookingAt()) {
             endReport();
-            startReport(next.sequence);
+            startReport(next.sequence());
         } else if (NO_PROCESS.matcher(text).lookingAt()) {
             endReport();
         } else if (text.startsWith(SummaryLine.BEGIN)) {
@@ -231,8 +231,8 @@ public final class OomLogReader {
 
     private void startSummary(KmsgRecord next) {
         passOn();
-        if (hasSummary || !isOpen(next.sequence)) {
-            startReport(next.sequence);
+        if (hasSummary || !isOpen(next.sequence())) {
+            startReport(next.sequence());
         }
         hasSummary = true;
         line.start(next);
@@ -241,8 +241,8 @@ public final class OomLogReader {
 
     /** Parses the line if it is complete. Otherwise more fragments follow. */
     private void parseSplitLine(KmsgRecord last) {
-        Matcher killedGroup = GROUP.matcher(line.text);
-        SummaryLine complete = SummaryLine.parse(line.text);
+        Matcher killedGroup = GROUP.matcher(line.text());
+        SummaryLine complete = SummaryLine.parse(line.text());
         if (killedGroup.matches()) {
             line.clear();
             groupKilled(EscapedText.unescaped(killedGroup.group(1)), last);
@@ -286,13 +286,13 @@ public final class OomLogReader {
             killed.add(victim.pid());
         } else if (group != null || report == NONE || (killed.isEmpty() && !hasSummary)) {
             passOn();
-            startReport(last.sequence); // the victim's line was lost, or is already passed on
+            startReport(last.sequence()); // the victim's line was lost, or is already passed on
         }
         if (victim != null && (victim.role() == Role.MEMBER || victim.taskMemcg() == null)) {
             held = victim.with(report, Role.VICTIM, null, path, OomMemory.of(memory));
         }
         group = path;
-        killedAtUsec = last.timestampUsec;
+        killedAtUsec = last.timestampUsec();
     }
 
     void passOn() {

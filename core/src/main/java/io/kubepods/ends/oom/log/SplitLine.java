@@ -11,10 +11,13 @@ final class SplitLine {
 
     private static final int MAX_LENGTH = 4 * 1_024;
 
-    /** The line as far as it is known; "" if there is none. */
-    String text = "";
-
+    private String text = "";
     private long sequence;
+
+    /** Returns the line as far as it is known; "" if there is none. */
+    String text() {
+        return text;
+    }
 
     void start(KmsgRecord record) {
         set(record.text(), record);
@@ -22,14 +25,14 @@ final class SplitLine {
 
     /** Returns false if the fragment belongs to no line: none was started, it was too many records ago, or it is too long. */
     boolean append(KmsgRecord fragment) {
-        boolean isPart = !text.isEmpty() && fragment.sequence - sequence <= MAX_DISTANCE;
+        boolean isPart = !text.isEmpty() && fragment.sequence() - sequence <= MAX_DISTANCE;
         set(isPart ? text + fragment.text() : "", fragment);
         return !text.isEmpty();
     }
 
     private void set(String line, KmsgRecord last) {
         text = line.length() <= MAX_LENGTH ? line : "";
-        sequence = last.sequence;
+        sequence = last.sequence();
     }
 
     void clear() {

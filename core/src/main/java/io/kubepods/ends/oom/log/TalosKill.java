@@ -26,6 +26,6 @@ public record TalosKill(String podUid, long sequence, long timestampUsec) {
         Matcher line = LINE.matcher(record.text());
         CgroupName cgroup = CgroupName.ofPath(line.matches() ? line.group(1) : "");
         String uid = cgroup.role() == CgroupName.Role.POD ? cgroup.podUid() : null;
-        return uid == null ? null : new TalosKill(uid, record.sequence, record.timestampUsec);
+        return uid == null ? null : new TalosKill(uid, record.sequence(), record.timestampUsec());
     }
 }

@@ -46,10 +46,10 @@ class KmsgRecordTest {
             boolean isFromKernel,
             String text) {
         assertTrue(parses(line + "\n"));
-        assertEquals(priority, record.priority);
-        assertEquals(sequence, record.sequence);
-        assertEquals(usec, record.timestampUsec);
-        assertEquals(isFragment, record.isFragment);
+        assertEquals(priority, record.priority());
+        assertEquals(sequence, record.sequence());
+        assertEquals(usec, record.timestampUsec());
+        assertEquals(isFragment, record.isFragment());
         assertEquals(isFromKernel, record.isFromKernel());
         assertEquals(text, text());
     }
@@ -116,7 +116,7 @@ class KmsgRecordTest {
             assertEquals(isWhole, record.parse(bytes, length), whole.substring(0, length));
             if (isWhole) {
                 assertEquals("the text", text());
-                assertEquals(392, record.sequence);
+                assertEquals(392, record.sequence());
             }
         }
     }
@@ -134,7 +134,7 @@ class KmsgRecordTest {
             int length = random.nextInt(bytes.length + 1);
             if (record.parse(bytes, length)) {
                 assertTrue(record.text().length() < length);
-                assertTrue(record.sequence >= 0 && record.timestampUsec >= 0 && record.priority >= 0);
+                assertTrue(record.sequence() >= 0 && record.timestampUsec() >= 0 && record.priority() >= 0);
                 assertFalse(text().length() > length);
             }
         }
