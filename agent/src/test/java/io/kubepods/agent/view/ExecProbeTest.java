@@ -54,7 +54,7 @@ class ExecProbeTest {
                     .map(each -> each.fix())
                     .toList();
             assertTrue(fixes.get(0).startsWith("Raise limits.cpu"), fixes::toString);
-            assertEquals(isNamed, fixes.get(0).contains("probe may be enough."), fixes::toString);
+            assertEquals(isNamed, fixes.get(0).contains("make the probe cheaper or rarer."), fixes::toString);
         }
     }
 }
