@@ -20,8 +20,11 @@
   <modules>
     <module>core/testing</module>
     <module>core</module>
+    <module>core/diagnosis</module>
     <module>dashboards</module>
     <module>agent</module>
+    <module>agent/plugin</module>
+    <module>agent/jar</module>
     <module>agent/lab</module>
   </modules>
 
@@ -100,6 +103,45 @@
         <groupId>io.kubepods</groupId>
         <artifactId>kubepods-core</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kubepods</groupId>
+        <artifactId>kubepods-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.kubepods</groupId>
+        <artifactId>kubepods-diagnosis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kubepods</groupId>
+        <artifactId>kubepods-diagnosis</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.kubepods</groupId>
+        <artifactId>kubepods-agent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kubepods</groupId>
+        <artifactId>kubepods-agent</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.kubepods</groupId>
+        <artifactId>kubepods-plugin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kubepods</groupId>
+        <artifactId>kubepods-plugin</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.kubepods</groupId>
@@ -235,6 +277,20 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <executions>
+            <!-- The tests of later modules use the support classes of earlier ones. A module that has such classes sets the phase. -->
+            <execution>
+              <id>test-jar</id>
+              <phase>none</phase>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <!-- Maven resolves test dependencies even with maven.test.skip. -->
+                <skip>false</skip>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

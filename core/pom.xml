@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kubepods-core</artifactId>
   <name>kubepods-core</name>
-  <description>What the kernel says of pods and containers: no Kubernetes client, no HTTP, no metrics library.</description>
+  <description>Reads the kernel's files, and counts. It has no Kubernetes client, HTTP server or metrics library.</description>
 
   <dependencies>
     <dependency>
@@ -58,11 +58,6 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- SimulatedNode needs core, so core/testing cannot compile it. A test jar would not be found by a build that skips a phase. -->
-              <compileSourceRoots>
-                <root>${project.build.testSourceDirectory}</root>
-                <root>${project.basedir}/testing/src/shared/java</root>
-              </compileSourceRoots>
               <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>org.openjdk.jmh</groupId>
@@ -71,6 +66,16 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-jar</id>
+            <phase>package</phase>
           </execution>
         </executions>
       </plugin>

@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.kubepods</groupId>
-      <artifactId>kubepods-core</artifactId>
+      <artifactId>kubepods-diagnosis</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -24,14 +24,31 @@
   <dependencies>
     <dependency>
       <groupId>io.kubepods</groupId>
-      <artifactId>kubepods-agent</artifactId>
+      <artifactId>kubepods-exporter</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.kubepods</groupId>
+      <artifactId>kubepods-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kubepods</groupId>
+      <artifactId>kubepods-diagnosis</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kubepods</groupId>
       <artifactId>kubepods-agent</artifactId>
-      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kubepods</groupId>
+      <artifactId>kubepods-plugin</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

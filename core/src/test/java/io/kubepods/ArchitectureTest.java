@@ -1,59 +1,30 @@
 package io.kubepods;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import java.util.Arrays;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks the dependencies between core's packages, and those on libraries. */
+/** Checks the dependencies between core's packages and classes. */
 @Tag("any-jdk")
 @Tag("long")
 class ArchitectureTest {
-    private static final JavaClasses CORE = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("/core/testing/"))
-            .importPackages("io.kubepods");
+    private static final JavaClasses CORE = Layers.classesOf("core");
 
-    /** Each may use only those before it. So the sampler knows no advice, problem, alert or report. */
-    private static final List<String> STAGES = List.of(
-            "model",
-            "linux",
-            "measure",
-            "ends",
-            "sampler",
-            "sizing",
-            "diagnosis",
-            "alert",
-            "tracking",
-            "report",
-            "wiring");
+    /** Each may use only those before it. */
+    private static final List<String> STAGES = List.of("model", "linux", "measure", "ends", "sampler");
 
     @Test
     void dataFlowsOneWay() {
-        String[] all = STAGES.stream().map(name -> "io.kubepods." + name + "..").toArray(String[]::new);
-        classes().should().resideInAnyPackage(all).check(CORE);
-        for (int stage = 0; stage < all.length - 1; stage++) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(all[stage])
-                    .should()
-                    .dependOnClassesThat(resideInAnyPackage(Arrays.copyOfRange(all, stage + 1, all.length)))
-                    .check(CORE);
-        }
-    }
-
-    @Test
-    void noCycles() {
-        slices().matching("io.kubepods.(*).(*)..").should().beFreeOfCycles().check(CORE);
+        Layers.check(CORE, STAGES.stream().map(name -> name + "..").toList());
     }
 
     /** They get numbers and a time. Only readers and schedules know when and how a file is read. */
@@ -77,13 +48,29 @@ class ArchitectureTest {
                 .check(CORE);
     }
 
+    /** A class changes its state in its own methods, so that a reader finds every change in one file. */
     @Test
-    void coreStandsOnTheJdkJnaSlf4jAndJspecify() {
-        classes()
+    void eachClassOwnsItsState() {
+        String[] packages = {"..linux.cgroup..", "..measure.readers..", "..measure.throttling..", "..ends.oom.."};
+        noClasses()
                 .should()
-                .onlyDependOnClassesThat(resideInAnyPackage(
-                        "io.kubepods..", "java..", "com.sun.jna..", "org.slf4j..", "org.jspecify.annotations.."))
+                .setFieldWhere(describe(
+                        "another top-level class of these packages owns the field",
+                        (JavaFieldAccess write) -> resideInAnyPackage(packages).test(write.getTargetOwner())
+                                && !topLevel(write.getOriginOwner()).equals(topLevel(write.getTargetOwner()))))
                 .check(CORE);
+        fields().that()
+                .areDeclaredInClassesThat()
+                .resideInAnyPackage(packages)
+                .and()
+                .areNotFinal()
+                .should()
+                .bePrivate()
+                .check(CORE);
+    }
+
+    private static JavaClass topLevel(JavaClass type) {
+        return type.getEnclosingClass().map(ArchitectureTest::topLevel).orElse(type);
     }
 
     /** The JDK also has an HTTP client. */
@@ -103,24 +90,6 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("io.kubepods.linux.kernel..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("com.sun.jna..").or(simpleName("Libc")))
-                .check(CORE);
-    }
-
-    @Test
-    void reportsDoNoIo() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(
-                        "io.kubepods.report..",
-                        "io.kubepods.tracking..",
-                        "io.kubepods.alert..",
-                        "io.kubepods.diagnosis..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("java.io..", "java.nio..", "org.slf4j..", "io.kubepods.linux.kernel..")
-                .orShould()
-                .dependOnClassesThat()
-                .haveNameMatching(".*(Reader|Sampler|CgroupTree|CgroupRoot)|java\\.lang\\.(System|Runtime|Process.*)")
                 .check(CORE);
     }
 

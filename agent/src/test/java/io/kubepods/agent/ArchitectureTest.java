@@ -1,39 +1,21 @@
 package io.kubepods.agent;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
-import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.core.domain.properties.HasReturnType.Predicates.rawReturnType;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Arrays;
+import io.kubepods.Layers;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks the dependencies between the packages of both modules. */
+/** Checks the dependencies between the agent's packages. */
 @Tag("any-jdk")
 @Tag("long")
 class ArchitectureTest {
-    private static final JavaClasses OURS = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("/core/testing/"))
-            .withImportOption(location -> !location.contains("/dashboards/"))
-            .importPackages("io.kubepods");
+    private static final JavaClasses OURS = Layers.classesOf("agent");
 
     /** Each may use only those before it. */
     private static final List<String> GROUPS = List.of(
@@ -49,44 +31,9 @@ class ArchitectureTest {
             "agent.cli..",
             "agent");
 
-    private static final List<String> PLUGIN = List.of(
-            "plugin.objects..",
-            "plugin.command..",
-            "plugin.check.log",
-            "plugin.check.probe",
-            "plugin.check.scheduling",
-            "plugin.check.service",
-            "plugin.check.start",
-            "plugin.check.workload",
-            "plugin.check",
-            "plugin.fetch..",
-            "plugin.judge..",
-            "plugin.answers..",
-            "plugin.advise..",
-            "plugin.fix..",
-            "plugin.print..",
-            "plugin");
-
     @Test
     void dependenciesGoOneWay() {
-        String[] all = Stream.concat(GROUPS.stream(), PLUGIN.stream())
-                .map("io.kubepods."::concat)
-                .toArray(String[]::new);
-        classes()
-                .that()
-                .resideInAnyPackage("io.kubepods.agent..", "io.kubepods.plugin..")
-                .should()
-                .resideInAnyPackage(all)
-                .check(OURS);
-        for (int group = 0; group < all.length - 1; group++) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(all[group])
-                    .should()
-                    .dependOnClassesThat(resideInAnyPackage(Arrays.copyOfRange(all, group + 1, all.length)))
-                    .check(OURS);
-        }
-        slices().matching("io.kubepods.(*).(*)..").should().beFreeOfCycles().check(OURS);
+        Layers.check(OURS, GROUPS);
     }
 
     @Test
@@ -97,7 +44,7 @@ class ArchitectureTest {
                 .and()
                 .haveNameNotMatching(".*\\.((Node|Verdict)Metrics|(Advice|Alert|Owner|Problem)Families)(\\$.*)?")
                 .should()
-                .dependOnClassesThat(nameMatching("io\\.kubepods\\.(sizing|diagnosis|alert|report|verdicts)\\..*"))
+                .dependOnClassesThat(nameMatching("io\\.kubepods\\.(sizing|diagnosis|alert|tracking|report)\\..*"))
                 .check(OURS);
     }
 
@@ -109,108 +56,6 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(nameMatching(".*\\.(demo\\..*|Simulation)"))
                 .check(OURS);
-    }
-
-    /** The plugin also runs on macOS and Windows. */
-    @Test
-    void thePluginReadsNoKernel() {
-        noClasses()
-                .that()
-                .resideInAPackage("io.kubepods.plugin..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                        "io.kubepods.linux.kernel..",
-                        "io.kubepods.sampler..",
-                        "io.kubepods.agent",
-                        "io.kubepods.agent.metrics.."))
-                .check(OURS);
-    }
-
-    @Test
-    void thePluginJudgesWithoutRequestsAndClocks() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(
-                        "..plugin.answers",
-                        "..plugin.judge",
-                        "..plugin.command",
-                        "..plugin.check..",
-                        "..plugin.objects")
-                .should()
-                .dependOnClassesThat(nameMatching(
-                        "(io.kubepods|java.time).*\\.(Cluster|ObjectSource|LogSource|Agents|Collector|InstantSource)"))
-                .check(OURS);
-        noClasses()
-                .that()
-                .resideInAPackage("..plugin..")
-                .should()
-                .callMethod(Instant.class, "now")
-                .check(OURS);
-    }
-
-    /** A reworded sentence must change no decision. */
-    @Test
-    void onlyPrintersAndOneAdapterReadSentences() {
-        String allowed =
-                ".*\\.(Problem|Step|Raise|FixWords|ProblemLine|ProblemText|ProblemJson|EventText|ExplanationText|ClusterText|OverviewText|ReleasedSentences)(\\$.*)?";
-        String sentences =
-                "io\\.kubepods\\.diagnosis\\.(Problem\\.(title|evidence|suspicion|fix)|Step\\$\\w+\\.text|Raise\\.(lead|rest)|FixWords\\.of)\\(.*";
-        List<String> readers = OURS.stream()
-                .filter(type -> type.getAccessesFromSelf().stream()
-                        .anyMatch(access -> access.getTarget().getFullName().matches(sentences)))
-                .map(type -> type.getName())
-                .toList();
-        assertTrue(readers.contains("io.kubepods.agent.view.ReleasedSentences"));
-        assertEquals(
-                List.of(),
-                readers.stream().filter(name -> !name.matches(allowed)).toList());
-    }
-
-    @Test
-    void answersTakeTheirVerdictsFromTheJudge() {
-        noClasses()
-                .that()
-                .resideInAnyPackage("..plugin", "..plugin.answers", "..plugin.fix", "..plugin.print")
-                .should()
-                .callCodeUnitWhere(target(owner(nameMatching(".*\\.(PodDiagnosis|WorkloadProblems|RolloutVerdict)"))))
-                .check(OURS);
-    }
-
-    @Test
-    void thePluginUsesOnlyThisOfTheAgent() {
-        List<String> shared = List.of(
-                "text\\..*",
-                "client\\..*",
-                "cli.Version",
-                "logging.Logging",
-                "kubernetes\\.kube\\..*",
-                "kubernetes.pods.(Disruption|Lifecycle|Pod|PodSpec|Quantity)Reader",
-                "view.(Advice|Explain|Problem|Spec|Top)Text",
-                "view.(AgentVersion|FirstRows|NearestNames|ReportJson|ReportedProblems)");
-        assertEquals(
-                List.of(),
-                OURS.stream()
-                        .filter(type -> type.getPackageName().startsWith("io.kubepods.plugin"))
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .map(use -> use.getTargetClass().getName())
-                        .filter(name -> name.startsWith("io.kubepods.agent."))
-                        .map(name -> name.replaceAll("^io.kubepods.agent.|\\$.*", ""))
-                        .filter(name -> shared.stream().noneMatch(name::matches))
-                        .distinct()
-                        .sorted()
-                        .toList());
-    }
-
-    /** The launcher decides by these classes what to archive. */
-    @Test
-    void theLauncherNamesClassesThatExist() throws IOException {
-        List<String> names = Pattern.compile("loaded (\\w+(/\\w+)+)")
-                .matcher(Files.readString(Path.of("../deploy/kubectl-kubepods")))
-                .results()
-                .map(found -> "io.kubepods." + found.group(1).replace('/', '.'))
-                .toList();
-        assertEquals(3, names.size());
-        names.forEach(name -> assertTrue(OURS.contain(name), name));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.kubepods.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.measure.audit.Audit;
@@ -42,7 +43,7 @@ class FixtureDriftTest {
     @ParameterizedTest
     @MethodSource("nodes")
     void nothingDriftsThatIsNotMeantTo(Path node) throws IOException {
-        SimulatedNode simulated = new SimulatedNode(node);
+        SimulatedNode simulated = Diagnosed.node(node);
         try (NodeSampler sampler = simulated.sampler(Fixtures.pods(node))) {
             sampler.sample(model -> model);
             simulated.clock.advanceSeconds(100);

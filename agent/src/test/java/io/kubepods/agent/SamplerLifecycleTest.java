@@ -4,6 +4,7 @@ import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.SimulatedAgent;
 import io.kubepods.model.kubelet.PodSource;
@@ -17,7 +18,7 @@ class SamplerLifecycleTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aKillOutlivesACrashButOnlyAStopSavesOnceMore(boolean crashes, @TempDir Path directory) throws Exception {
-        SimulatedNode node = SimulatedNode.withKubepods(directory);
+        SimulatedNode node = Diagnosed.nodeWithKubepods(directory);
         node.bootId("boot");
         node.add(uid(1), id(1));
         Path state = directory.resolve("state.json");

@@ -235,7 +235,7 @@ class NodeSamplerTest extends NodeScenario {
     @Test
     void detectsItsOwnCgroupNamespace(@TempDir Path other) throws IOException {
         new PlainNode(other).write("", "cgroup.events", "populated 1\n");
-        SampledNode namespaced = new SampledNode(other);
+        SampledNode namespaced = new SampledNode(other, sampler -> {});
         namespaced.tick();
         assertTrue(namespaced.sampler.status().hiddenByCgroupNamespace());
         namespaced.cgroup("kubelet/kubepods"); // as in a node of kind

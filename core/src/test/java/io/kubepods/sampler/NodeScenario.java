@@ -14,9 +14,12 @@ public abstract class NodeScenario {
 
     @BeforeEach
     final void startSampler(@TempDir Path directory) {
-        node = new SampledNode(directory);
+        node = new SampledNode(directory, this::setUp);
         oom = new OomNode(node);
     }
+
+    /** Gets each new sampler of the node. */
+    protected void setUp(NodeSampler sampler) {}
 
     @AfterEach
     final void closeSampler() {

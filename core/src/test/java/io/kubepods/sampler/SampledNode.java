@@ -1,6 +1,5 @@
 package io.kubepods.sampler;
 
-import io.kubepods.Diagnosed;
 import io.kubepods.OpenDescriptors;
 import io.kubepods.SimulatedNode;
 import io.kubepods.linux.cgroup.HeapCapacity;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +59,8 @@ public final class SampledNode extends SimulatedNode implements PodSource {
     private NodeStatus status = NodeStatus.UNKNOWN;
     public long generation;
 
-    public SampledNode(Path directory) {
-        super(directory);
+    public SampledNode(Path directory, Consumer<NodeSampler> setUp) {
+        super(directory, setUp);
         clock.setNanos(Long.MAX_VALUE - 5_000_000_000L); // tests the overflow of nanoTime
         start(Long.MAX_VALUE);
     }
@@ -204,18 +204,6 @@ public final class SampledNode extends SimulatedNode implements PodSource {
     /** Takes a sample one second later, and returns a number. */
     public int count(Function<NodeModel, Integer> look) {
         return sample(look);
-    }
-
-    /** Returns the container, id and title of each problem that the node's report has. */
-    public List<String> problems() {
-        sample(model -> model);
-        return Diagnosed.reports(sampler).node().containers().stream()
-                .flatMap(row -> row.problems().stream())
-                .map(each ->
-                        Objects.requireNonNullElse(each.container(), "pod") + " " + each.id() + ": " + each.title())
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     /** Returns the exported containers by name. */

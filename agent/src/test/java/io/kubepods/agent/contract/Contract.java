@@ -2,6 +2,7 @@ package io.kubepods.agent.contract;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.kubepods.Repository;
 import io.kubepods.agent.view.NearestNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  */
 public final class Contract {
     private static final boolean UPDATE = Boolean.getBoolean("contract.update");
-    private static final Path DIRECTORY = Path.of("src/test/resources/contract");
+    private static final Path DIRECTORY = Repository.path("agent/src/test/resources/contract");
 
     private final Path file;
     private final String broken;

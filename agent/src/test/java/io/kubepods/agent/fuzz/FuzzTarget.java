@@ -219,7 +219,7 @@ enum FuzzTarget {
         void run(byte[] input) throws IOException, InterruptedException {
             PodSource pods = ApiResponses.read(input);
             Path node = Fixtures.node("kind"); // few cgroups, because reading them takes most of the time
-            try (NodeSampler sampler = new SimulatedNode(node).sampler(pods)) {
+            try (NodeSampler sampler = Diagnosed.node(node).sampler(pods)) {
                 sampler.tick();
                 Exposition.parse(metrics(sampler));
                 for (Pod pod : pods.all()) {
@@ -342,7 +342,7 @@ enum FuzzTarget {
         }
     };
 
-    private static final SimulatedNode NODE = new SimulatedNode(Fixtures.node("kubeadm"));
+    private static final SimulatedNode NODE = Diagnosed.node(Fixtures.node("kubeadm"));
     private static final List<PodSource> PODS = new ArrayList<>();
     private static final List<Path> MADE = new ArrayList<>();
     private static final List<HttpServer> STARTED = new ArrayList<>();

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.metrics.exposition.Families;
@@ -35,7 +36,7 @@ class AgentMetricsTest {
 
     @Test
     void whatIsCountedIsNotCollected() throws IOException {
-        NodeSampler sampler = new SimulatedNode(directory).sampler(PodSource.NONE);
+        NodeSampler sampler = Diagnosed.node(directory).sampler(PodSource.NONE);
         AtomicLong count = new AtomicLong();
         List<Family<Status>> more = new Families<Status>()
                 .add("kubepods_agent_test_errors_total", status -> count.get())
@@ -53,7 +54,7 @@ class AgentMetricsTest {
     /** Micrometer logs a warning for each duplicate metric. */
     @Test
     void nothingIsRegisteredTwice() throws IOException {
-        NodeSampler sampler = new SimulatedNode(directory).sampler(PodSource.NONE);
+        NodeSampler sampler = Diagnosed.node(directory).sampler(PodSource.NONE);
         Logger logger = (Logger) LoggerFactory.getLogger("io.micrometer");
         ListAppender<ILoggingEvent> said = new ListAppender<>();
         said.start();
@@ -76,7 +77,7 @@ class AgentMetricsTest {
     @Test
     void podsInAnotherPlaceThanTheirQosClassHasAreCounted() throws IOException {
         String uid = "00000000-0000-0000-0000-000000000001";
-        SimulatedNode node = SimulatedNode.withKubepods(directory);
+        SimulatedNode node = Diagnosed.nodeWithKubepods(directory);
         node.add(uid, "1".repeat(64));
         Pod.Info info = new Pod.Info(
                 "Guaranteed", "", false, null, PodResources.NONE, PodSpec.NONE, false, Workload.NONE, Map.of());

@@ -4,6 +4,7 @@ import static io.kubepods.PlainNode.containerPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.support.Exposition;
@@ -28,7 +29,7 @@ class CadvisorMetricsTest {
     private final SimulatedNode node;
 
     CadvisorMetricsTest(@TempDir Path directory) {
-        node = SimulatedNode.withKubepods(directory);
+        node = Diagnosed.nodeWithKubepods(directory);
     }
 
     private static double value(NodeSampler sampler, String family, String label, String value) throws IOException {

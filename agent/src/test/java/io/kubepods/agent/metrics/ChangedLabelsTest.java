@@ -4,6 +4,7 @@ import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
 import io.kubepods.agent.support.Exposition;
@@ -36,7 +37,7 @@ class ChangedLabelsTest {
 
     @BeforeEach
     void startWithAnUnnamedPod(@TempDir Path directory) throws IOException {
-        node = SimulatedNode.withKubepods(directory);
+        node = Diagnosed.nodeWithKubepods(directory);
         node.add(uid(1), id(1));
         node.init(SimulatedNode.containerPath(1, 1), 300, "java");
         node.writePods(Stream.of(), Instant.EPOCH);

@@ -71,7 +71,7 @@ class LongestAgeTest {
     })
     @Tag("long")
     void noValueIsOlder(String name, String files, int longestAgeSeconds) throws IOException {
-        node = new SimulatedNode(Fixtures.node(name));
+        node = Diagnosed.node(Fixtures.node(name));
         node.clock.setNanos(random.nextLong());
         node.clock.setTime(Instant.parse("2030-01-01T00:00:00Z")); // long after the ends in the fixtures
         Inotify watches = Objects.requireNonNull(Inotify.open().watches());
@@ -108,7 +108,7 @@ class LongestAgeTest {
     @Test
     @Tag("long") // noValueIsOlder is shorter
     void aNewOomScoreAdjustmentShowsWithinAMinute() throws IOException {
-        node = new SimulatedNode(Fixtures.node("kubeadm"));
+        node = Diagnosed.node(Fixtures.node("kubeadm"));
         String series = "kubepods_container_oom_score_adj{container=cart, namespace=shop, pod=cart-7d9c6b84f-qk4tz}";
         try (NodeSampler running = start()) {
             for (int adjustment = 1; adjustment <= 5; adjustment++) {

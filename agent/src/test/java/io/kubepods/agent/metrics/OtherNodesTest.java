@@ -53,7 +53,7 @@ class OtherNodesTest {
 
     @BeforeEach
     void makeNode(@TempDir Path directory) throws IOException {
-        node = new SimulatedNode(directory);
+        node = Diagnosed.node(directory);
         node.network(1, "dev", device("ens5", 7));
         node.writePods(Stream.of(pod("containerd")), Instant.EPOCH);
         pods = Fixtures.pods(directory);

@@ -39,7 +39,7 @@ class LaterStateTest {
     private final JsonNode later = JSON.readTree(Path.of("src/test/resources/state/493012cb.json"));
 
     LaterStateTest(@TempDir Path directory) throws IOException {
-        SimulatedNode node = SimulatedNode.withKubepods(directory);
+        SimulatedNode node = Diagnosed.nodeWithKubepods(directory);
         node.bootId("the-boot");
         later.withArray("/ooms/pods")
                 .removeIf(pod -> pod.at("/containers/main/kills").asInt() == 0); // an agent forgets them

@@ -89,7 +89,7 @@ class ReadFaultsTest {
         /** @param errnoOfRead the errno for each read, by its number; 0 for success */
         FaultyNode(Path root, PodsFile pods, IntUnaryOperator errnoOfRead) {
             this.errnoOfRead = errnoOfRead;
-            node = new SimulatedNode(root);
+            node = Diagnosed.node(root);
             SimulatedNode.SamplerBuilder builder = node.samplerBuilder();
             posix = builder.posix;
             sampler = builder.files(real -> this).build(pods);

@@ -64,7 +64,7 @@ public final class AlertNode implements AutoCloseable {
 
     public AlertNode(Path directory, String profile, int scrapeSeconds) throws IOException {
         this.scrapeSeconds = scrapeSeconds;
-        node = SimulatedNode.withKubepods(directory);
+        node = Diagnosed.nodeWithKubepods(directory);
         node.bootId("boot");
         start = node.clock.instant();
         pods = new ApiPods(node.clock::nanos);

@@ -2,6 +2,7 @@ package io.kubepods.agent.support;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
 import io.kubepods.sampler.NodeSampler;
@@ -23,7 +24,7 @@ public abstract class PodsFileScenario {
 
     @BeforeEach
     final void startSampler(@TempDir Path directory) throws IOException {
-        node = SimulatedNode.withKubepods(directory);
+        node = Diagnosed.nodeWithKubepods(directory);
         node.writePods(Stream.of(), Instant.EPOCH);
         source = Fixtures.pods(directory);
         sampler = node.sampler(source);

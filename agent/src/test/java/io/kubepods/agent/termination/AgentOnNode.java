@@ -1,5 +1,6 @@
 package io.kubepods.agent.termination;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.support.SimulatedAgent;
@@ -22,7 +23,7 @@ abstract class AgentOnNode {
 
     @BeforeEach
     final void install(@TempDir Path directory) {
-        node = SimulatedNode.withKubepods(directory);
+        node = Diagnosed.nodeWithKubepods(directory);
         node.bootId("boot");
         pods = new ApiPods(this::nanos);
         stateFile = directory.resolve("state.json");

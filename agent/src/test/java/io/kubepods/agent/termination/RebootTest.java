@@ -6,8 +6,8 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
-import io.kubepods.SimulatedNode;
 import io.kubepods.agent.support.SimulatedAgent;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationLog;
@@ -38,7 +38,7 @@ class RebootTest extends EndsNode {
         agent.crash();
 
         Instant later = now().plusSeconds(60);
-        node = SimulatedNode.withKubepods(nextBoot);
+        node = Diagnosed.nodeWithKubepods(nextBoot);
         node.clock.setTime(later);
         node.bootId("next");
         node.add(uid(1), id(2));

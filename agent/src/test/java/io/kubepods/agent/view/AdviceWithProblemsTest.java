@@ -112,7 +112,8 @@ class AdviceWithProblemsTest extends PodsFileScenario {
 
         String answer = ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), "healthy"), 200);
         assertEquals(byUse, memory("healthy").get(1).recommended(), memory("healthy")::toString);
-        assertTrue(answer.contains("Raise limits.memory from 1Gi to " + fix) && !answer.contains("GOMEMLIMIT="), answer);
+        assertTrue(
+                answer.contains("Raise limits.memory from 1Gi to " + fix) && !answer.contains("GOMEMLIMIT="), answer);
     }
 
     /** A plugin would otherwise lower it by the needs of earlier days. */

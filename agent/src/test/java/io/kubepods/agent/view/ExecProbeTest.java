@@ -27,7 +27,7 @@ class ExecProbeTest {
             "tcpSocket": {"port": 80}     | false
             """)
     void theLimitComesFirstAndThenAnExecProbe(String probe, boolean isNamed, @TempDir Path root) throws IOException {
-        SimulatedNode node = SimulatedNode.withKubepods(root);
+        SimulatedNode node = Diagnosed.nodeWithKubepods(root);
         node.add(PlainNode.uid(1), PlainNode.id(1));
         node.init(SIDECAR, 100, "sleep");
         node.write(SIDECAR, "cpu.max", "1000 100000\n");

@@ -25,7 +25,7 @@ class PodDriftTest {
     private static final Path NODE = Fixtures.node("worked-examples");
 
     private static NodeReport node() throws IOException {
-        SimulatedNode node = new SimulatedNode(NODE);
+        SimulatedNode node = Diagnosed.node(NODE);
         try (NodeSampler sampler = node.sampler(Fixtures.pods(NODE))) {
             Diagnosed.reports(sampler).node();
             node.clock.advanceSeconds(100); // a second read confirms the difference

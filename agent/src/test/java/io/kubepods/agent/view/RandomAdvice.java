@@ -67,7 +67,7 @@ public final class RandomAdvice {
     private RandomAdvice(Path directory, Random random) {
         this.random = random;
         this.directory = directory;
-        node = SimulatedNode.withKubepods(directory);
+        node = Diagnosed.nodeWithKubepods(directory);
     }
 
     public static List<Pasted> checkedPods(Path directory, Random random) throws IOException {

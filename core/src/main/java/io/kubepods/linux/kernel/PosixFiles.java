@@ -68,6 +68,11 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
      * @return a message if it cannot; empty if it can
      */
     public static Optional<String> problem() {
+        String system = System.getProperty("os.name");
+        if (!system.equals("Linux")) {
+            return Optional.of("The agent and its demo need Linux, but this is " + system
+                    + ". Use a Linux container or virtual machine.");
+        }
         try {
             pageSize();
             return Optional.empty();

@@ -165,7 +165,7 @@ record Judgement(
     }
 
     private static SimulatedNode node(Run run, Path root) throws IOException {
-        SimulatedNode node = SimulatedNode.withKubepods(root);
+        SimulatedNode node = Diagnosed.nodeWithKubepods(root);
         node.add(PlainNode.uid(1), PlainNode.id(1));
         node.init(CONTAINER, 100, "server");
         String level = run.setup().level();

@@ -1,5 +1,6 @@
 package io.kubepods.lab.replay;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.lab.exam.Recorder;
 import io.kubepods.lab.exam.Trouble;
@@ -49,7 +50,7 @@ final class Replay implements AutoCloseable {
         this.askInterval = askInterval;
         this.recording = recording;
         this.troubles = troubles;
-        node = new SimulatedNode(directory);
+        node = Diagnosed.node(directory);
         files = new RecordedFiles(node);
         variants.add(new Variant(node, files, null, false));
         seeds.forEach(seed -> variants.add(new Variant(node, files, seed, recording.isHealthyWave())));

@@ -60,7 +60,7 @@ class DiskSpaceTest {
     private DiskSpace space = DiskSpace.OFF;
 
     DiskSpaceTest(@TempDir Path directory) throws IOException {
-        node = SimulatedNode.withKubepods(directory);
+        node = Diagnosed.nodeWithKubepods(directory);
         for (String line : Files.readAllLines(RECORDED.resolve("pods.jsonl"))) {
             ObjectNode pod = yaml(line);
             String id = PlainNode.id(objects.size());

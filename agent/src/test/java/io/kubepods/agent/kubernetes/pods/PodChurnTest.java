@@ -105,7 +105,7 @@ class PodChurnTest {
     }
 
     PodChurnTest(@TempDir Path directory) throws IOException {
-        node = SimulatedNode.withKubepods(directory.resolve("node"));
+        node = Diagnosed.nodeWithKubepods(directory.resolve("node"));
         server = new TestApiServer(Files.createDirectory(directory.resolve("serviceaccount")));
         watcher = new PodWatcher(
                 new ApiClient(server.inCluster(), node.clock::nanos),

@@ -1,0 +1,29 @@
+package io.kubepods;
+
+import io.kubepods.sampler.NodeSampler;
+import io.kubepods.wiring.Diagnostics;
+import io.kubepods.wiring.Reports;
+import java.nio.file.Path;
+
+/** Builds simulated nodes whose samplers have the diagnosis, and finds the diagnosis of a sampler. */
+public final class Diagnosed {
+    private Diagnosed() {}
+
+    /** Keeps the files that are already below {@code root}. */
+    public static SimulatedNode node(Path root) {
+        return new SimulatedNode(root, Diagnostics::attachTo);
+    }
+
+    /** A node with the kubelet's slices, but without pods. */
+    public static SimulatedNode nodeWithKubepods(Path root) {
+        return SimulatedNode.withKubepods(root, Diagnostics::attachTo);
+    }
+
+    public static Diagnostics of(NodeSampler sampler) {
+        return (Diagnostics) sampler.listener();
+    }
+
+    public static Reports reports(NodeSampler sampler) {
+        return of(sampler).reports();
+    }
+}

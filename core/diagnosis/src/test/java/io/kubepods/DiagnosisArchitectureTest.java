@@ -1,0 +1,48 @@
+package io.kubepods;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Checks the dependencies of the diagnosis. */
+@Tag("any-jdk")
+@Tag("long")
+class DiagnosisArchitectureTest {
+    private static final JavaClasses DIAGNOSIS = Layers.classesOf("core/diagnosis");
+
+    @Test
+    void dataFlowsOneWay() {
+        Layers.check(DIAGNOSIS, List.of("sizing..", "diagnosis..", "alert..", "tracking..", "report..", "wiring.."));
+    }
+
+    @Test
+    void reportsDoNoIo() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "io.kubepods.report..",
+                        "io.kubepods.tracking..",
+                        "io.kubepods.alert..",
+                        "io.kubepods.diagnosis..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("java.io..", "java.nio..", "org.slf4j..", "io.kubepods.linux.kernel..")
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(".*(Reader|Sampler|CgroupTree|CgroupRoot)|java\\.lang\\.(System|Runtime|Process.*)")
+                .check(DIAGNOSIS);
+    }
+
+    /** It reads kills from TerminationLog, and leaves the network and the C library to others. */
+    @Test
+    void itUsesNoInternalsOfTheExporter() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.(OomHistory|OomRecords|OomState|Libc)|(java\\.net|com\\.sun\\.jna)\\..*")
+                .check(DIAGNOSIS);
+    }
+}

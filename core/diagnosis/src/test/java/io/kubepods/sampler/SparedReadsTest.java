@@ -1,0 +1,326 @@
+package io.kubepods.sampler;
+
+import static io.kubepods.PlainNode.containerPath;
+import static io.kubepods.PlainNode.id;
+import static io.kubepods.PlainNode.podPath;
+import static io.kubepods.PlainNode.uid;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomNode;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.IoStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.kernel.Recheck;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.readers.Extra;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Changes at moments when a file is not read. */
+class SparedReadsTest extends DiagnosedScenario {
+    private static final String CONTAINER = containerPath(1, 1);
+    private static final long TENTH = 100_000_000L;
+
+    /** A node with one container that has not changed for a while. */
+    private void quiet() {
+        node.init(oom.container(1, 1, "max", "20971520"), 301, "java");
+        node.name(uid(1), "shop-0", Map.of(id(1), "api"));
+        oom.ticks(12);
+        oom.shown();
+        oom.ticks(12);
+    }
+
+    private void assertOneOom() {
+        oom.ticks(5);
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+        oom.ticks(5);
+        assertEquals(1, node.sampler.ooms().size());
+        assertEquals(OomCause.CONTAINER_LIMIT, node.sampler.ooms().get(0).cause());
+    }
+
+    /** The slices are read again after the containers. */
+    @Test
+    void oomDuringAScrape() {
+        quiet();
+        int[] times = {0};
+        node.clock.advanceNanos(10 * TENTH);
+        node.beforeRead = () -> {
+            if (node.isReading("kubepods.slice", "memory.events") && ++times[0] == 2) {
+                oom.ownLimit(CONTAINER, 1);
+            }
+        };
+        node.sampler.sample(SampledNode.CADVISOR, model -> 0);
+        node.beforeRead = () -> {};
+        assertEquals(2, times[0]);
+        assertOneOom();
+    }
+
+    /** The second scrape within a second reads only the slices. */
+    @Test
+    void oomBetweenTwoScrapes() {
+        quiet();
+        node.clock.advanceNanos(10 * TENTH);
+        node.sampler.sample(model -> 0);
+        node.clock.advanceNanos(TENTH);
+        node.sampler.tick();
+        oom.ownLimit(CONTAINER, 1);
+        node.clock.advanceNanos(5 * TENTH);
+        node.sampler.sample(SampledNode.CADVISOR, model -> 0);
+        assertOneOom();
+    }
+
+    @Test
+    void oomInAnUnreadableCgroup() {
+        quiet();
+        oom.ownLimit(CONTAINER, 1);
+        node.unreadable = CONTAINER;
+        node.clock.advanceNanos(10 * TENTH);
+        node.sampler.sample(model -> 0);
+        node.unreadable = "";
+        assertOneOom();
+    }
+
+    /** Writing memory.max can kill before the write returns; inotify reports the change only afterwards. */
+    @Test
+    void reportsALimitThatIsBeingWritten() throws IOException {
+        quiet();
+        overwrite(CONTAINER, "memory.max", '1'); // 10,971,520
+        oom.ownLimit(CONTAINER, 1);
+        oom.ticks(5);
+        assertEquals(10_971_520, node.sampler.ooms().get(0).limitBytes());
+    }
+
+    /** The pod was resized, and a scrape has read the new limits. Pod and container have the same limit, and the kernel charges the pod first. */
+    @Test
+    void reportsALimitThatAScrapeHasRead() {
+        quiet();
+        for (String level : List.of(podPath(1), CONTAINER)) {
+            node.write(level, "memory.max", "41943040\n");
+        }
+        oom.shown();
+        oom.oom(podPath(1), CONTAINER, 1, true);
+        oom.remove(CONTAINER);
+        assertOneOom();
+        assertEquals(41_943_040, node.sampler.ooms().get(0).limitBytes());
+    }
+
+    /** The runtime may write the limit long after it has created the cgroup, and the container may be deleted before the next scrape. */
+    @ParameterizedTest
+    @CsvSource({"max, 41943040, 0", "max, 41943040, 1", "20971520, 41943040, 1"})
+    void reportsALimitThatIsWrittenLate(String first, String written, int ticksBeforeTheKill) {
+        assumeFalse(ticksBeforeTheKill > 0 && Boolean.getBoolean("kubepods.unwatched"));
+        oom.container(1, 1, written, first);
+        node.name(uid(1), "shop-0", Map.of(id(1), "api"));
+        oom.ticks(12);
+        node.write(CONTAINER, "memory.max", written + "\n");
+        oom.ticks(ticksBeforeTheKill);
+        oom.oom(podPath(1), CONTAINER, 1, true);
+        oom.remove(CONTAINER);
+        oom.ticks(5);
+        assertEquals(OomCause.CONTAINER_LIMIT, node.sampler.ooms().get(0).cause());
+        long limit = ticksBeforeTheKill == 0 ? Value.ABSENT : Long.parseLong(written);
+        assertEquals(limit, node.sampler.ooms().get(0).limitBytes());
+    }
+
+    /** inotify does not report a controller that is added to the top slice, or a limit that the kernel changes. */
+    @Test
+    void rereadsFilesOfASlicePeriodically() throws IOException {
+        quiet();
+        node.write(OomNode.KUBEPODS, "cpu.weight", "100\n");
+        node.shown();
+        overwrite(OomNode.KUBEPODS, "cpu.weight", '9');
+        node.clock.advanceNanos(Recheck.FIVE_MINUTES);
+        long weight = node.sample(
+                model -> model.shownSlices().get(0).cgroup().sample().single(CgroupFile.CPU_WEIGHT));
+        assertEquals(900, weight);
+    }
+
+    /** Even with long ticks, the CPU usage of a container without a limit is read in time. */
+    @Test
+    void cpuTimeWithoutALimitIsLookedAtInTime() {
+        withoutLimit();
+        for (int i = 1; i <= 20; i++) {
+            node.write(CONTAINER, "cpu.stat", "usage_usec " + 2_000_000 * i + "\n");
+            node.clock.advanceNanos(30 * TENTH);
+            node.tick(); // a second more
+        }
+        assertEquals(0.5, node.only().history().coresNow(), 0.1);
+    }
+
+    /** Changes a file without an inotify event. */
+    private void overwrite(String cgroup, String file, char first) throws IOException {
+        Path path = node.cgroupfs.resolve(cgroup).resolve(file);
+        try (FileChannel open = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            open.map(FileChannel.MapMode.READ_WRITE, 0, 1).put(0, (byte) first);
+        }
+    }
+
+    private void withoutLimit() {
+        node.cgroup(CONTAINER);
+        node.init(CONTAINER, 200, "java");
+        node.write(CONTAINER, "cpu.max", "max 100000\n");
+    }
+
+    /** The node's own pressure is read last. */
+    @Test
+    void pressureIsThatOfTheSameScrape() {
+        node.cgroup(CONTAINER);
+        node.init(CONTAINER, 200, "java");
+        List<String> levels =
+                List.of("", "kubepods.slice", "kubepods.slice/kubepods-burstable.slice", podPath(1), CONTAINER);
+        for (long total : new long[] {0, 0, 0, 1_000_000, 2_000_000, 2_000_000, 3_000_000}) {
+            String text = "some total=" + total + "\nfull total=0\n";
+            levels.forEach(level -> node.write(level, "memory.pressure", text));
+            node.clock.advanceNanos(150 * TENTH);
+            long exported = node.sampler.sample(
+                    SampledNode.CADVISOR,
+                    model -> model.shownContainers()
+                            .get(0)
+                            .cgroup()
+                            .sample()
+                            .pressure(CgroupFile.MEMORY_PRESSURE)
+                            .someMicros());
+            assertEquals(total, exported);
+        }
+    }
+
+    /** Neither a tick nor a scrape of /metrics reads io.stat. */
+    @Test
+    void diskAccessIsReadOnlyForCadvisor() {
+        withoutLimit();
+        long[] written = {0, 0, 0, 4_096, 4_096};
+        for (int i = 0; i < written.length; i++) {
+            String text = written[i] == 0 ? "" : "8:0 rbytes=0 wbytes=" + written[i] + " rios=0 wios=1\n";
+            for (String level :
+                    List.of("kubepods.slice", "kubepods.slice/kubepods-burstable.slice", podPath(1), CONTAINER)) {
+                node.write(level, "io.stat", text);
+            }
+            node.tick();
+            node.shown();
+            assertEquals(i, node.readsOf(CONTAINER, "io.stat"));
+            long found = node.sampler.sample(
+                    SampledNode.CADVISOR,
+                    model -> model.shownContainers()
+                            .get(0)
+                            .cgroup()
+                            .sample()
+                            .ioStat()
+                            .get(IoStat.device(8, 0), IoStat.Key.WBYTES));
+            assertEquals(written[i] == 0 ? Value.ABSENT : written[i], found);
+            assertEquals(i + 1, node.readsOf(CONTAINER, "io.stat"));
+        }
+    }
+
+    private int interfaces() {
+        return node.sampler
+                .sample(SampledNode.CADVISOR, NodeModel::shownInterfaces)
+                .size();
+    }
+
+    @Test
+    void skipsFilesThatNoMetricNeeds() {
+        withoutLimit();
+        node.write(CONTAINER, "io.stat", "8:0 rbytes=0 wbytes=1 rios=0 wios=1\n");
+        node.network(1, "dev", "  eth0: 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16\n");
+        assertEquals(0, node.sampler.sample(NodeModel::shownInterfaces).size());
+        assertEquals(0, node.readsOf(CONTAINER, "io.stat"));
+
+        node.clock.advanceNanos(20 * TENTH);
+        assertEquals(1, interfaces());
+        assertEquals(1, node.readsOf(CONTAINER, "io.stat"));
+    }
+
+    /** The kernel may lengthen a quota's period by itself, so cpu.max is read periodically. The other limits are not. */
+    @Test
+    void limitsOfOneThatIsThrottledAreNotReadForThat() {
+        assumeFalse(Boolean.getBoolean("kubepods.unwatched"));
+        withoutLimit();
+        node.write(CONTAINER, "cpu.max", "10000 100000\n");
+        node.ticks(5);
+        node.shown();
+        node.reads.clear();
+        String text = "usage_usec 1\nnr_periods %d\nnr_throttled 1\nthrottled_usec 1\n";
+        for (int i = 1; i <= 20 * 16; i++) {
+            node.write(CONTAINER, "cpu.stat", text.formatted(i));
+            node.tick();
+            if (i % 16 == 0) {
+                node.shown();
+            }
+        }
+        assertTrue(node.readsOf(CONTAINER, "cpu.max") >= 5, "once a minute");
+        assertTrue(node.readsOf(CONTAINER, "cpu.max.burst") >= 5, "the kernel lengthens it too");
+        assertEquals(1, node.readsOf(CONTAINER, "memory.max"), "like for any container");
+    }
+
+    @Test
+    void memoryOfAPauseProcessIsReadEveryFiveMinutes() {
+        node.cgroup(CONTAINER);
+        node.init(CONTAINER, 200, "pause");
+        node.write(CONTAINER, "pids.current", "1\n");
+        node.write(CONTAINER, "memory.stat", "shmem 0\n");
+        node.shown();
+        node.reads.clear();
+
+        for (long pause : new long[] {150 * TENTH, 150 * TENTH, Recheck.FIVE_MINUTES}) {
+            node.clock.advanceNanos(pause);
+            node.sampler.sample(Set.of(Extra.SANDBOX_MEMORY), model -> model);
+            assertEquals(pause == Recheck.FIVE_MINUTES ? 1 : 0, node.readsOf(CONTAINER, "memory.stat"));
+        }
+    }
+
+    /** Scrapes come every 15 s, and the history needs a value every 10 s. */
+    @Test
+    void scrapesServeTheMemoryHistory() {
+        withoutLimit();
+        node.write(CONTAINER, "memory.current", "1000\n");
+        node.write(CONTAINER, "memory.stat", "active_file 0\ninactive_file 0\n");
+        node.shown();
+        node.reads.clear();
+        for (int second = 1; second <= 10 * 15; second++) {
+            node.tick();
+            if (second % 15 == 0) {
+                node.sampler.sample(model -> 0);
+            }
+        }
+        assertEquals(10, node.readsOf(CONTAINER, "memory.stat"));
+        assertEquals(20, node.readsOf(CONTAINER, "memory.current"));
+    }
+
+    @Test
+    void localEventsAreNotReadAgainWithoutNewEvents() {
+        assumeFalse(Boolean.getBoolean("kubepods.unwatched"));
+        quiet();
+        oom.ownLimit(CONTAINER, 1);
+        oom.ticks(20);
+        node.reads.clear();
+        oom.ticks(60);
+        assertEquals(0, node.readsOf(CONTAINER, "memory.events.local"));
+    }
+
+    @Test
+    void aQuotaThatCouldNotBeReadWhenItWasWritten() {
+        withoutLimit();
+        node.ticks(12);
+        node.write(CONTAINER, "cpu.max", "10000 100000\n");
+        node.unreadable = CONTAINER;
+        node.tick();
+        node.unreadable = "";
+        for (int i = 1; i <= 20; i++) {
+            String text = "usage_usec 1\nnr_periods %d\nnr_throttled %d\nthrottled_usec %d\n";
+            node.write(CONTAINER, "cpu.stat", text.formatted(10 * i, 9 * i, 9_000 * i));
+            node.tick();
+        }
+        assertTrue(node.only().throttle().ratio() > 0.8);
+    }
+}
