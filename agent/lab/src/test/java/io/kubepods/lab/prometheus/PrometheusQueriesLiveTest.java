@@ -47,4 +47,30 @@ class PrometheusQueriesLiveTest {
                             + ") and on (pod) kubepods_pod_info{workload=~'pricing|invoices|suggest'})"));
         }
     }
+
+    /** The Operator gives each target the namespace of its pod. */
+    @ParameterizedTest
+    @ValueSource(strings = {"namespace: kubepods-exporter", ""})
+    void theRecipeForSomeNamespacesKeepsTheNode(String targetLabels, @TempDir Path directory) throws Exception {
+        String relabeling = Files.readAllLines(Repository.path("docs/tasks.md")).stream()
+                .filter(line -> line.contains("action: keep"))
+                .findFirst()
+                .orElseThrow();
+        String job = """
+                - job_name: agent
+                  honor_labels: true
+                  static_configs: [{targets: ['127.0.0.1:%d'], labels: {%s}}]
+                  metric_relabel_configs:
+                %s
+                """;
+        try (RunningJar demo = RunningJar.start("--demo", "--metrics.profile=lean");
+                RunningPrometheus prometheus = new RunningPrometheus(
+                        directory,
+                        RunningPrometheus.EACH_SECOND
+                                + job.formatted(demo.port(), targetLabels, relabeling.replace("sourceLabels", "source_labels")))) {
+            prometheus.awaitScrapes(2);
+            assertEquals("2", prometheus.query("count(group by (namespace) (kubepods_pod_info))"));
+            assertEquals("2", prometheus.query("count(kubepods_node_info) + count(kubepods_agent_build_info)"));
+        }
+    }
 }
