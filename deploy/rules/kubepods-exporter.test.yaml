@@ -1423,7 +1423,7 @@ tests:
         description: "A volume is full, or will be soon. Delete files, or enlarge the volume. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#volume_full"
         summary: "Pod shop/p has the problem volume_full."
-- name: "KubepodsOom: the recommended limit, but not for a leak"
+- name: "KubepodsOom: the recommended limit, even for a leak"
   interval: 1m
   input_series:
   - {series: 'kubepods_container_oom_last_timestamp_seconds{namespace="shop", pod="p", container="c", cause="container_limit"}', values: '_ 60x10'}
@@ -1443,7 +1443,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
       exp_annotations:
-        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit. Raise limits.memory, or find out what fills the memory. Its memory was still growing, so look for a leak if it is killed again. Run: kubectl kubepods explain p -n shop"
+        description: "OOMs in the last 15 minutes: at least 1. Container c hit its memory limit. The agent recommends 368Mi for c. Raise limits.memory, or find out what fills the memory. Its memory was still growing, so look for a leak if it is killed again. Run: kubectl kubepods explain p -n shop"
         runbook_url: "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed"
         summary: "Pod shop/p ran out of memory (container_limit)."
 - name: the alert about a delay has the delay and the recommended limit

@@ -39,7 +39,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
@@ -62,7 +62,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
@@ -100,7 +100,8 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is down, or keeps failing.'
       description: >-
         {{ with $labels.cause }}Its status showed {{ . }}. {{ end }}Other replicas may still work.
-        {{- if eq $labels.setting "requests.cpu" }} It waited for CPUs that other work used, which probably made a probe fail.{{ end }}
+        {{- if eq $labels.setting "requests.cpu" }} It waited for CPUs that other work used, which probably made a probe fail.
+        {{- else if eq $labels.setting "limits.cpu" }} It was throttled, which may be the cause.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}{{ if match "memory" $labels.setting }}Mi{{ else }}m{{ end }}.
@@ -125,7 +126,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
         {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
@@ -148,7 +149,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead of raising the limit.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
         {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         If no client waits, the runbook says how to accept the delay.
@@ -192,7 +193,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         If it reads more data than the node can cache, no limit may be enough. Then add the annotation kubepods-exporter/accept: reclaiming to the pod template.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
@@ -216,7 +217,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} To gain time, raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -238,7 +239,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -260,7 +261,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}

@@ -82,7 +82,7 @@ tests:
     - exp_labels: {alert: "throttled", setting: "spec.resources.limits.cpu", limit: "500m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
-        description: "Container c waits for the pod's CPU limit of 500m. It never catches up. Raise spec.resources.limits.cpu to 1000m. The command shows if the containers' own limits must rise too. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "Container c waits for the pod's CPU limit of 500m. It never catches up. Raise spec.resources.limits.cpu to 1000m. The command shows whether more limits must rise. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 - interval: 1m
   input_series:

@@ -1,19 +1,12 @@
 # Scraping, alerts and dashboards for kube-prometheus-stack, as in recommended.yaml. It changes the defaults that are commented out below.
 recommended: false
 
-# Privilege level. deploy/README.md lists the metrics of each level.
-#   minimal   user 10990 without capabilities, in its own pid namespace
-#   standard  minimal plus hostPID, for the pods' network traffic, oom_score_adj and the order of OOM kills
-#   full      root in a privileged container, which /dev/kmsg needs, for the name of an OOM-killed process
+# Privilege level: full (root, privileged), standard (no root) or minimal (no hostPID either). deploy/README.md explains each.
 level: full
 
 # docs/metrics.md says what each profile contains.
 metrics:
-  # full       all series
-  # lean       those of the supplied dashboards and rules, about a third
-  # alerts     those of the classic alerts
-  # essential  throttling, working set, OOM kills and problems, fewer than ten series for each container
-  # verdicts   only the open alerts and the agent's health. It needs prometheusRule.alerts=workloads or portable
+  # Choose lean, or essential for a large or hosted store. The others are full, alerts and verdicts.
   # Recommended: lean.
   # profile: full
   # Metrics to add to the profile, for example [kubepods_pod_tcp_*, container_oom_events_total].

@@ -17,7 +17,7 @@
 {{- $isPortable := ne $settings.alerts "classic" }}
 {{- if $isPortable }}
 {{- if $settings.thresholds }}
-{{- fail "prometheusRule.thresholds is for the classic alerts. For the others, set throttle.delayThreshold or memory.threshold instead." }}
+{{- fail "prometheusRule.thresholds is for the classic alerts. For the others, set throttle.delayThreshold, memory.threshold or prometheusRule.plain.throttleRatioThreshold." }}
 {{- end }}
 {{- $ofDashboards := list }}
 {{- range $all }}

@@ -14,7 +14,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -31,7 +31,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -69,7 +69,8 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is down, or keeps failing.'
       description: >-
         {{ with $labels.cause }}Its status showed {{ . }}. {{ end }}The problem is {{ $labels.problem }}.
-        {{- if eq $labels.setting "requests.cpu" }} It waited for CPUs that other work used, which probably made a probe fail.{{ end }}
+        {{- if eq $labels.setting "requests.cpu" }} It waited for CPUs that other work used, which probably made a probe fail.
+        {{- else if eq $labels.setting "limits.cpu" }} It was throttled, which may be the cause.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.
         {{- else if $labels.request }} Raise {{ $labels.setting }}.{{ end }}
@@ -87,7 +88,7 @@ groups:
         It was terminated {{ $value }} times, probably because {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
         {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -104,7 +105,7 @@ groups:
         {{ if gt $value 0.0 }}Each delay lasts up to about {{ printf "%.2g" $value }} s.{{ else }}It never catches up.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
         {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         If no client waits, the runbook says how to accept the delay.
@@ -137,7 +138,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         If it reads more data than the node can cache, no limit may be enough. Then add the annotation kubepods-exporter/accept: reclaiming to the pod template.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -155,7 +156,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} To gain time, raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -171,7 +172,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
@@ -187,7 +188,7 @@ groups:
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-        {{- if match "^spec" (index $labels "setting") }} The command shows if the containers' own limits must rise too.{{ end }}
+        {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}

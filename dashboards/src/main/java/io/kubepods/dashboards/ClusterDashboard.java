@@ -14,9 +14,10 @@ import java.util.List;
 final class ClusterDashboard {
     private static final String POD_NAME = "{{namespace}}/{{pod}}";
 
+    /** label_replace lets max see both ratios of a container: that by its own limit, and that by its pod's. */
     private static final Variable THROTTLED_PODS = Variable.worstPods("throttled_pods", """
-        sum_over_time(kubepods_container_cpu_throttle_ratio_by_pod{@}[$__range]) > 0
-        or sum_over_time(kubepods_container_cpu_throttle_ratio{@}[$__range]) > 0""");
+        sum_over_time(kubepods_container_cpu_throttle_ratio{@}[$__range]) > 0
+        or label_replace(sum_over_time(kubepods_container_cpu_throttle_ratio_by_pod{@}[$__range]) > 0, "limit", "pod", "", "")""");
 
     private static final Graph RATIO = Graph.of(
                     "Throttle ratio",
@@ -24,8 +25,8 @@ final class ClusterDashboard {
                     "The share of throttled periods, for the five pods with the most throttling in the time range. The hidden variable throttled_pods chooses them. A high ratio alone does no harm.",
                     line(POD_NAME, """
         max by (cluster, namespace, pod) (
-          kubepods_container_cpu_throttle_ratio_by_pod{@, pod=~"$throttled_pods"} > 0
-          or kubepods_container_cpu_throttle_ratio{@, pod=~"$throttled_pods"})"""))
+          kubepods_container_cpu_throttle_ratio{@, pod=~"$throttled_pods"}
+          or label_replace(kubepods_container_cpu_throttle_ratio_by_pod{@, pod=~"$throttled_pods"}, "limit", "pod", "", ""))"""))
             .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
 
     private static final Variable DELAYED_PODS = Variable.worstPods("delayed_pods", """
@@ -58,14 +59,15 @@ final class ClusterDashboard {
     /** With a step of five minutes, a CronJob could always run between two samples. */
     private static final Table MOST_THROTTLED = Table.of(
                     "Workloads with the most throttling",
-                    "The throttle ratio of the worst replica under its own limit, averaged over the time range. Time without throttling counts as 0.",
+                    "The throttle ratio of the worst replica, averaged over the time range. Time without throttling counts as 0.",
                     CLUSTER,
                     NAMESPACE,
                     KIND,
                     WORKLOAD,
                     value("Throttle ratio", Unit.SHARE, """
         topk(10, sum_over_time(max by (@workload) (
-          max by (@pod) (kubepods_container_cpu_throttle_ratio{@} > 0)
+          max by (@pod) (kubepods_container_cpu_throttle_ratio{@} > 0
+            or label_replace(kubepods_container_cpu_throttle_ratio_by_pod{@} > 0, "limit", "pod", "", ""))
           * on (@pod) group_right () kubepods_pod_info{@}
         )[$__range:4m]) / scalar(count_over_time(vector(1)[$__range:4m])))"""))
             .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);

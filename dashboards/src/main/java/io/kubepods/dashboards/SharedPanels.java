@@ -53,13 +53,14 @@ final class SharedPanels {
                         "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#${__value.raw}");
     }
 
-    /** Bars of increase() would lose the kills between two bars. The last line is for a series that is new, or was reset. */
+    /** Bars of increase() would lose the kills between two bars. The part after "or" is for a series that is new, or was reset. */
     static Graph oomBars(String labels, String legend) {
         String query = """
         sum by (%s) (
           last_over_time(kubepods_ooms_total{@}[$__interval])
-            - last_over_time(kubepods_ooms_total{@}[1h] offset $__interval) >= 0
-          or last_over_time(kubepods_ooms_total{@}[$__interval])) > 0""";
+            - last_over_time(kubepods_ooms_total[1h] offset $__interval) >= 0
+          or last_over_time(kubepods_ooms_total{@}[$__interval])
+            - min_over_time(kubepods_ooms_total[$__interval])) > 0""";
         return Graph.of(
                         "OOM kills",
                         Unit.COUNT,

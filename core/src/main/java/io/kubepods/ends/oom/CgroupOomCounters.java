@@ -19,6 +19,14 @@ final class CgroupOomCounters {
     /** Kills are recorded after this many ticks even if there are new ones in each tick. */
     private static final int MAX_TICKS_TO_WAIT = 10;
 
+    /**
+     * <pre>
+     * WAITING ◀──▶ COMPLETE
+     *    └─────┬──────┘
+     *          ▼
+     *       REMOVED ──▶ FINISHED
+     * </pre>
+     */
     private enum State {
         /** Kills may still be arriving. The next state is COMPLETE, after a tick without new kills. */
         WAITING,
@@ -93,16 +101,13 @@ final class CgroupOomCounters {
         if (wasRead) {
             followReset();
         }
-        kills.startTick(false);
+        kills.startTick();
+        kills.age();
         kills.update(wasRead ? OomEvent.KILL.valueIn(cgroup) : Value.ABSENT);
 
-        // An OOM event must stay recent until its kills are recorded, because it shows their cause.
-        // A group kill can take many ticks, because the kernel writes a line about each process to a console.
-        // The kills of a removed cgroup may have to wait for those of its pod.
-        boolean isKilling = kills.isRising() || isRemoved();
-        groupKills.startTick(isKilling);
-        ooms.startTick(isKilling);
-        localOoms.startTick(isKilling);
+        startTickOfCause(groupKills);
+        startTickOfCause(ooms);
+        startTickOfCause(localOoms);
         if (wasRead) {
             groupKills.update(OomEvent.GROUP_KILL.valueIn(cgroup));
             ooms.update(OomEvent.OOM.valueIn(cgroup));
@@ -114,6 +119,17 @@ final class CgroupOomCounters {
         }
     }
 
+    /**
+     * These events show the cause of kills, so they do not age while kills are still to come. A group kill can take many ticks, because the
+     * kernel writes a line about each process to a console. The kills of a removed cgroup may have to wait for those of its pod.
+     */
+    private void startTickOfCause(OomCounter events) {
+        events.startTick();
+        if (!kills.isRising() && !isRemoved()) {
+            events.age();
+        }
+    }
+
     /** Decides whether the kills can be recorded in this tick. The parent's state must be updated already. */
     void updateState() {
         if (!isRemoved()) {
@@ -121,11 +137,14 @@ final class CgroupOomCounters {
         } else if (parent == null) { // kubepods itself was removed
             state = waitForQuietTick() ? State.FINISHED : State.REMOVED;
         } else {
-            // Its last kills may be among those that its pod has counted in this tick, which wait for the next listing.
-            boolean isJustRemoved = age == removedAtAge + 1;
-            boolean mayGetMore = isJustRemoved && parent.isPod() && parent.kills.isRising();
-            state = parent.isComplete() && !mayGetMore ? State.FINISHED : State.REMOVED;
+            state = parent.canRecord() && !mayOwnNewKillsOf(parent) ? State.FINISHED : State.REMOVED;
         }
+    }
+
+    /** A pod's new kills are assigned in the next tick. So a container that was just removed must stay until then. */
+    private boolean mayOwnNewKillsOf(CgroupOomCounters above) {
+        boolean isJustRemoved = age == removedAtAge + 1;
+        return isJustRemoved && above.isPod() && above.kills.isRising();
     }
 
     /**
@@ -244,7 +263,7 @@ final class CgroupOomCounters {
     }
 
     /** True if all kills that the counters show can be recorded now. */
-    boolean isComplete() {
+    boolean canRecord() {
         return state == State.COMPLETE || state == State.FINISHED;
     }
 

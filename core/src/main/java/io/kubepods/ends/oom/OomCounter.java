@@ -25,10 +25,13 @@ final class OomCounter {
         STALE
     }
 
-    /** @param isKilling true if the last OOM may still be killing processes. Then its events stay recent. */
-    void startTick(boolean isKilling) {
+    void startTick() {
         previous = current;
-        ticksSinceRise += isKilling ? 0 : 1;
+    }
+
+    /** Makes the last rise one tick older. After {@link #RECENT_TICKS}, its events are not recent any more. */
+    void age() {
+        ticksSinceRise++;
     }
 
     /** @param value the kernel's value; {@link Value#ABSENT} if it could not be read */

@@ -91,14 +91,14 @@ public final class OomLedger {
             parent.owner.ownCounts().addKills(parent.kills.unrecorded());
             parent.kills.markAllRecorded();
         }
-        if (parent.isComplete()) {
+        if (parent.canRecord()) {
             attribution.assignUnexplainedKills(parent, downtime);
         }
     }
 
     private void tickContainer(CgroupOomCounters container, long now) {
         boolean hasDueKills = container.kills.due() > 0 || container.groupKills.due() > 0;
-        if (hasDueKills && (container.isComplete() || IncidentCount.killsSingleProcesses(container))) {
+        if (hasDueKills && (container.canRecord() || IncidentCount.killsSingleProcesses(container))) {
             recordKills(container, now);
         }
         if (container.age() > TICKS_TO_START) {

@@ -30,6 +30,14 @@ public final class CgroupReader {
     /** io.stat has about 100 bytes for each disk, so this is enough for 10,000 volumes. */
     private static final int MAX_TEXT_BYTES = 1 << 20;
 
+    private enum Outcome {
+        READ,
+        /** The file does not exist, perhaps because its cgroup was deleted. */
+        MISSING,
+        /** The file exists, but has no value. */
+        UNREADABLE
+    }
+
     private final KernelFiles files;
     private final ErrorCounts readErrors;
     private final ErrorCounts malformed;
@@ -67,39 +75,37 @@ public final class CgroupReader {
         boolean exists = true;
         for (CgroupFile file : which) {
             InterfaceFile value = cgroup.sample().value(file);
-            if (isUnchanged(cgroup, file, value)) {
+            if (value.isFresh() && !mayHaveChanged(cgroup, file, value)) {
                 value.confirm(++readNumber);
                 continue;
             }
-            boolean isFound = readFile(cgroup, file, now);
+            Outcome outcome = readFile(cgroup, file, now);
             if (file == CgroupFile.MEMORY_EVENTS && cgroup.hasNewEvents()) {
                 onNewEvents.accept(cgroup);
             }
             boolean isInEveryCgroup = file == CgroupFile.CPU_STAT || file == CgroupFile.CGROUP_EVENTS;
-            if (isInEveryCgroup && !isFound) {
+            if (isInEveryCgroup && outcome == Outcome.MISSING) {
                 exists &= exists(cgroup, now);
             }
         }
         return exists;
     }
 
-    /** True if the file is known to be unchanged since it was last read. */
-    private boolean isUnchanged(Cgroup cgroup, CgroupFile which, InterfaceFile value) {
-        if (!value.isFresh()) {
-            return false;
-        }
+    /** Applies the file's rule to the time since it was last read. */
+    private boolean mayHaveChanged(Cgroup cgroup, CgroupFile which, InterfaceFile value) {
         CgroupSample sample = cgroup.sample();
         return switch (which.rereadWhen) {
-            case ALWAYS -> false;
-            case WRITTEN -> cgroup.isWatched();
+            case ALWAYS -> true;
+            case WRITTEN -> !cgroup.isWatched(); // a write that inotify reports has already expired the value
             case PARENT_CHANGED ->
-                isUnchangedInParent(cgroup, which, value)
-                        && !(value instanceof Pressure pressure && pressure.mayFall());
-            case MEMORY_EVENTS_CHANGED -> sample.value(CgroupFile.MEMORY_EVENTS).isUnchangedSince(value);
-            case CPU_LIMIT_EXISTS -> Double.isNaN(cgroup.leastCpuLimit());
+                !isUnchangedInParent(cgroup, which, value)
+                        || (value instanceof Pressure pressure && pressure.mayFall());
+            case MEMORY_EVENTS_CHANGED ->
+                !sample.value(CgroupFile.MEMORY_EVENTS).isUnchangedSince(value);
+            case CPU_LIMIT_EXISTS -> !Double.isNaN(cgroup.leastCpuLimit());
             case NO_TASKS ->
-                sample.cgroupEvents(CgroupEvents.POPULATED) == 1 && sample.single(CgroupFile.PIDS_CURRENT) > 0;
-            case SWAP_EXISTS -> !hasSwap && sample.single(which) == 0;
+                sample.single(CgroupFile.PIDS_CURRENT) <= 0 || sample.cgroupEvents(CgroupEvents.POPULATED) != 1;
+            case SWAP_EXISTS -> hasSwap || sample.single(which) != 0;
         };
     }
 
@@ -111,8 +117,8 @@ public final class CgroupReader {
                 && parent.sample().value(which).isUnchangedSince(value);
     }
 
-    /** Reads and parses one file. Returns false if it is missing. */
-    private boolean readFile(Cgroup cgroup, CgroupFile which, long now) {
+    /** Reads and parses one file. */
+    private Outcome readFile(Cgroup cgroup, CgroupFile which, long now) {
         KernelFile file = file(cgroup, which);
         int length = readText(file, which);
         if (length < 0) {
@@ -124,11 +130,11 @@ public final class CgroupReader {
             malformed.count(file.name(), "malformed", file, now);
         }
         unknownKeys[which.ordinal()] = Math.max(unknownKeys[which.ordinal()], value.unknownKeys());
-        return true;
+        return Outcome.READ;
     }
 
-    /** Applies the meaning of an errno. Returns false if the file is missing. */
-    private boolean handleError(Cgroup cgroup, CgroupFile which, int errno, long now) {
+    /** Applies the meaning of an errno. */
+    private Outcome handleError(Cgroup cgroup, CgroupFile which, int errno, long now) {
         InterfaceFile value = cgroup.sample().value(which);
         boolean isMissing = errno == Errno.ENOENT || errno == Errno.ENODEV;
         boolean isPsiOff = errno == Errno.EOPNOTSUPP && value instanceof Pressure;
@@ -136,17 +142,17 @@ public final class CgroupReader {
             value.clear();
             value.markFailed();
             readErrors.count(which.fileName(), Errno.name(errno), file(cgroup, which), now);
-            return true;
+            return Outcome.UNREADABLE;
         }
         value.markMissing();
         if (hasSetting(cgroup.sample(), which) && !exists(cgroup, now)) {
-            return false; // the last limits of a deleted cgroup explain its end
+            return Outcome.MISSING; // the last limits of a deleted cgroup explain its end
         }
         value.clear();
         if (errno == Errno.ENOENT && which.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {
             value.confirm(++readNumber); // it appears only if the controller is enabled in the parent, which is watched
         }
-        return !isMissing;
+        return isMissing ? Outcome.MISSING : Outcome.UNREADABLE;
     }
 
     /** Reads files of both levels of a container. Returns false if one was deleted meanwhile. */

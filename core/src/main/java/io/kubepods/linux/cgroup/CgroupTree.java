@@ -16,6 +16,9 @@ import java.util.Set;
  * The existing cgroups, from the root to the containers. A walk lists their directories, and reports new and deleted cgroups to the
  * {@link Listener}. Listing an unchanged directory again allocates nothing.
  *
+ * <p>In each tick, {@link #refresh} lists only the pods in which inotify has seen a change. Now and then, {@link #searchEverywhere} also looks
+ * outside the kubepods trees. A {@link Walk} says which directories are listed.
+ *
  * <p>Usually the tree has every pod and container. {@link Overload} decides what to leave out if a node has too many.
  */
 public final class CgroupTree {
@@ -155,30 +158,49 @@ public final class CgroupTree {
         if (overload.makeRoomInPod(cgroup, listing, walk)) {
             result = listing.read(cgroup, walk);
         }
-        Cgroup parent = cgroup.parent();
-        if (parent != null && isDeleted(result)) {
-            remove(cgroup);
-            return false;
-        }
-        if (parent != null && hasOtherRole(parent, cgroup)) {
-            hasRoleChanged = true;
-            parent.markStale();
-            remove(cgroup);
+        if (removeIfOutdated(cgroup, result)) {
             return false;
         }
         if (result < 0) {
-            isListingIncomplete |= result == -Errno.EMFILE || result == -Errno.ENFILE || result == -Errno.ENOMEM;
-            errors.count("directory", Errno.name(-result), cgroup.directory(), now);
+            countFailedListing(cgroup, -result, now);
             return false; // keeps the known children, because none was seen to be deleted
         }
+        removeUnlistedChildren(cgroup);
+        overload.addChildrenThatFit(cgroup, listing, walk);
+        cgroup.listingSucceeded();
+        return true;
+    }
+
+    /** Removes a cgroup that was deleted, or that must be added again with another role. Returns true if it did. */
+    private boolean removeIfOutdated(Cgroup cgroup, int listingResult) {
+        Cgroup parent = cgroup.parent();
+        if (parent == null) {
+            return false;
+        }
+        if (isDeleted(listingResult)) {
+            remove(cgroup);
+            return true;
+        }
+        if (hasOtherRole(parent, cgroup)) {
+            hasRoleChanged = true;
+            parent.markStale();
+            remove(cgroup);
+            return true;
+        }
+        return false;
+    }
+
+    private void countFailedListing(Cgroup cgroup, int errno, long now) {
+        isListingIncomplete |= errno == Errno.EMFILE || errno == Errno.ENFILE || errno == Errno.ENOMEM;
+        errors.count("directory", Errno.name(errno), cgroup.directory(), now);
+    }
+
+    private void removeUnlistedChildren(Cgroup cgroup) {
         for (int i = cgroup.childCount() - 1; i >= 0; i--) {
             if (!listing.hasChild(i)) {
                 remove(cgroup.childAt(i));
             }
         }
-        overload.addChildrenThatFit(cgroup, listing, walk);
-        cgroup.listingSucceeded();
-        return true;
     }
 
     private static boolean isDeleted(int result) {

@@ -59,7 +59,7 @@ public final class InitProcessReader {
     private boolean hidden;
     private boolean isPart;
     private int capped;
-    private long found = Value.ABSENT;
+    private long processCount = Value.ABSENT;
 
     public InitProcessReader(PosixFiles posix, ValueReader reader, KernelDirectories directories, Path procfs) {
         this.posix = posix;
@@ -68,14 +68,31 @@ public final class InitProcessReader {
         this.procfs = procfs;
     }
 
-    /** True if a cgroup listed all its processes as 0, because this agent has its own pid namespace. */
-    public boolean areHidden() {
-        return hidden;
-    }
-
-    /** The number of containers with more processes or cgroups than were read, since {@link #beginSample}. */
-    public int cappedContainers() {
-        return capped;
+    /** Finds the first process of a container; null if the cgroup has no visible process. */
+    public @Nullable InitProcess find(Cgroup cgroup, long now) {
+        if (!readPids(cgroup, now)) {
+            return null;
+        }
+        Candidate best = null;
+        for (int i = 0; i < Math.min(pids.size(), MAX_SEARCHED); i++) {
+            KernelDirectory directory = directory(pids.get(i));
+            ProcessStatus status = readStatus(directory, now);
+            if (status.isComplete() && (status.isInit() || !pids.contains(status.parentPid()))) {
+                Candidate each = new Candidate(pids.get(i), status);
+                if (best == null || FIRST.compare(each, best) < 0) {
+                    best = each;
+                }
+            }
+        }
+        if (best == null) { // otherwise highestBadness() counts the container
+            capped += isPart || pids.size() > MAX_SEARCHED ? 1 : 0;
+            return null;
+        }
+        KernelDirectory directory = KernelDirectory.bound(procfs.resolve(Integer.toString(best.pid)));
+        InitProcess first =
+                new InitProcess(directory, best.pid, best.status.name(), InitProcess.inode(posix, directory(best.pid)));
+        first.search.done(now);
+        return first;
     }
 
     /**
@@ -111,9 +128,9 @@ public final class InitProcessReader {
         }
     }
 
-    /** The number of processes that {@link #worst} has found; {@link Value#ABSENT} if it could not read all. */
-    public long found() {
-        return found;
+    /** The number of processes that {@link #highestBadness} has found; {@link Value#ABSENT} if it could not read all. */
+    public long processCount() {
+        return processCount;
     }
 
     /**
@@ -125,8 +142,8 @@ public final class InitProcessReader {
      * @param totalPages the node's memory and swap in pages
      * @return see {@link ProcessMemory#badness}
      */
-    public long worst(InitProcess init, Cgroup cgroup, long threads, long totalPages, long now) {
-        found = Value.ABSENT;
+    public long highestBadness(InitProcess init, Cgroup cgroup, long threads, long totalPages, long now) {
+        processCount = Value.ABSENT;
         int length = reader.read(init.statusFile, memory, now);
         if (length <= 0) {
             return Value.ABSENT;
@@ -134,11 +151,11 @@ public final class InitProcessReader {
         init.updateCommand(reader.text(), length);
         long worst = ProcessMemory.badness(memory.usedBytes(), init.oomScoreAdj(), totalPages, pageSize);
         if (threads >= 0 && threads == memory.threads()) {
-            found = 1;
+            processCount = 1;
             return worst;
         }
         if (readPids(cgroup, now)) {
-            found = isPart ? Value.ABSENT : pids.size();
+            processCount = isPart ? Value.ABSENT : pids.size();
             capped += isPart || pids.size() > MAX_COMPARED ? 1 : 0;
             for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {
                 if (pids.get(i) != init.pid()) {
@@ -204,37 +221,20 @@ public final class InitProcessReader {
         return ProcessStatus.parse(reader.text(), Math.max(0, length));
     }
 
+    /** True if a cgroup listed all its processes as 0, because this agent has its own pid namespace. */
+    public boolean areHidden() {
+        return hidden;
+    }
+
+    /** The number of containers with more processes or cgroups than were read, since {@link #beginSample}. */
+    public int cappedContainers() {
+        return capped;
+    }
+
     /** Resets {@link #areHidden} and {@link #cappedContainers}. Call before all containers are read. */
     public void beginSample() {
         hidden = false;
         capped = 0;
-    }
-
-    /** Finds the first process of a container; null if the cgroup has no visible process. */
-    public @Nullable InitProcess find(Cgroup cgroup, long now) {
-        if (!readPids(cgroup, now)) {
-            return null;
-        }
-        Candidate best = null;
-        for (int i = 0; i < Math.min(pids.size(), MAX_SEARCHED); i++) {
-            KernelDirectory directory = directory(pids.get(i));
-            ProcessStatus status = readStatus(directory, now);
-            if (status.isComplete() && (status.isInit() || !pids.contains(status.parentPid()))) {
-                Candidate each = new Candidate(pids.get(i), status);
-                if (best == null || FIRST.compare(each, best) < 0) {
-                    best = each;
-                }
-            }
-        }
-        if (best == null) { // otherwise worst() counts the container
-            capped += isPart || pids.size() > MAX_SEARCHED ? 1 : 0;
-            return null;
-        }
-        KernelDirectory directory = KernelDirectory.bound(procfs.resolve(Integer.toString(best.pid)));
-        InitProcess first =
-                new InitProcess(directory, best.pid, best.status.name(), InitProcess.inode(posix, directory(best.pid)));
-        first.search.done(now);
-        return first;
     }
 
     /** The result is valid until the next call of any method. */

@@ -345,7 +345,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     }
 
     /** Does the same without cpu.stat.local. Call it only if no other quota than that of its one cgroup can throttle it. */
-    public void updateOwnThrottling() {
+    public void updateThrottlingOfSingleQuota() {
         quota.read(cgroup);
         stalled.readOwn(cgroup);
     }

@@ -78,9 +78,10 @@ final class ContainerProcesses {
         InitProcess init = container.init();
         long threads = container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
         long totalPages = memory.totalPages(PosixFiles.pageSize());
-        long badness =
-                init == null ? Value.ABSENT : processes.worst(init, container.processes(), threads, totalPages, now);
-        container.setProcesses(init == null ? Value.ABSENT : processes.found(), badness);
+        long badness = init == null
+                ? Value.ABSENT
+                : processes.highestBadness(init, container.processes(), threads, totalPages, now);
+        container.setProcesses(init == null ? Value.ABSENT : processes.processCount(), badness);
         unread.remove(container);
     }
 

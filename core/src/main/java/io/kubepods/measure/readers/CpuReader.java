@@ -32,7 +32,10 @@ final class CpuReader {
         this.tick = tick;
     }
 
-    /** Reads the container, unless it was already read in this tick. */
+    /**
+     * Reads the container, unless it was already read in this tick. If its pod has a quota, {@link PodCpuReader} has already called
+     * {@link #readAfterPod}.
+     */
     void read() {
         read(false);
     }
@@ -58,7 +61,7 @@ final class CpuReader {
             readLocalStat(throttledBefore);
             container.updateThrottling();
         } else {
-            container.updateOwnThrottling();
+            container.updateThrottlingOfSingleQuota();
         }
         account();
         observeNeeds();

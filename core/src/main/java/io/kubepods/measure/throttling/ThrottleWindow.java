@@ -12,8 +12,7 @@ import java.time.Duration;
  * if a counter has fallen (the controller was switched off and on, or 2^31 periods have passed), or if the ticks are further apart
  * than the window is long.
  *
- * <p>A <em>stop</em> is a throttled period whose time the kernel has added. It adds that time when the cgroup runs again, which may be in a
- * later tick.
+ * <p>The ratio needs only the periods. The average wait also needs {@link Stops}.
  *
  * <p>Stores no ticks until the first period is counted.
  *
@@ -59,6 +58,7 @@ public final class ThrottleWindow {
     private final ReusingQueue<Tick> ticks = new ReusingQueue<>(Tick::new);
 
     private final TickHistogram histogram = new TickHistogram();
+    private final Stops stops = new Stops();
 
     // The sums of these ticks.
     private long sumPeriods;
@@ -79,16 +79,9 @@ public final class ThrottleWindow {
     private long newPeriods;
     private long newThrottled;
     private long newMicros;
-    private int newStops;
 
     private boolean hasNewQuota;
     private boolean wasJustThrottled;
-
-    /** Throttled periods whose time the kernel has not added yet. */
-    private int openStops;
-
-    /** True if the last tick had stops, here or in a parent. The time of the last one may be added in the next tick. */
-    private boolean hadStops;
 
     /** The share of throttled periods in the window; NaN if there were too few periods. */
     public double ratio() {
@@ -142,26 +135,25 @@ public final class ThrottleWindow {
         lastThrottled = nrThrottled;
         lastMicros = throttledMicros;
 
-        openStops = isDifference ? toInt(openStops + newThrottled) : 0;
-        newStops = newMicros > 0 ? openStops : 0;
-        openStops -= newStops;
-        int stops = newMicros > 0 ? Math.max(newStops, stopsAbove) : 0;
-        if (newPeriods > 0 || newThrottled > 0 || newMicros > 0) {
-            storeLastTick(stops, periodMicros > 0 ? periodMicros : DEFAULT_PERIOD_MICROS);
+        if (!isDifference) {
+            stops.forgetOpen();
         }
-        hadStops = stops > 0;
+        stops.add(newThrottled, newMicros, stopsAbove);
+        if (newPeriods > 0 || newThrottled > 0 || newMicros > 0) {
+            storeLastTick(periodMicros > 0 ? periodMicros : DEFAULT_PERIOD_MICROS);
+        }
     }
 
-    private void storeLastTick(int stops, long periodMicros) {
+    private void storeLastTick(long periodMicros) {
         // Rounded, because ticks are never exactly a second long.
         long possiblePeriods = Math.round(newNanos / NANOS_PER_MICRO / periodMicros);
         Tick tick = ticks.append();
         tick.time = lastTime;
         tick.periods = toInt(newPeriods);
         tick.throttled = toInt(newThrottled);
-        tick.stops = stops;
+        tick.stops = stops.inTick();
         tick.micros = newMicros;
-        tick.isUncounted = stops == 0 && !hadStops;
+        tick.isUncounted = !stops.explainTime();
         tick.hasRatio = newPeriods > 0 && newPeriods >= MIN_SHARE_OF_PERIODS * possiblePeriods;
         addToSums(tick, 1);
         if (tick.hasRatio) {
@@ -232,7 +224,7 @@ public final class ThrottleWindow {
     }
 
     int newStops() {
-        return newStops;
+        return stops.ownInTick();
     }
 
     /** Throttled time that was added in the last tick, in microseconds. */

@@ -187,7 +187,8 @@ final class AlertTable {
                                         + (byWorkload
                                                 ? "Other replicas may still work."
                                                 : "The problem is {{ $labels.problem }}."),
-                                "{{- if eq $labels.setting \"requests.cpu\" }} It waited for CPUs that other work used, which probably made a probe fail.{{ end }}",
+                                "{{- if eq $labels.setting \"requests.cpu\" }} It waited for CPUs that other work used, which probably made a probe fail.",
+                                "{{- else if eq $labels.setting \"limits.cpu\" }} It was throttled, which may be the cause.{{ end }}",
                                 fix.anyResource(),
                                 explainEnded),
                 withValue(Alert.RESTARTS_WHILE_THROTTLED, CPU)

@@ -23,7 +23,7 @@ record FixTemplate(boolean byWorkload) {
             "If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.";
 
     private static final String IF_POD_LIMIT =
-            "{{- if " + IS_OF_POD + " }} The command shows if the containers' own limits must rise too.{{ end }}";
+            "{{- if " + IS_OF_POD + " }} The command shows whether more limits must rise.{{ end }}";
 
     String cpuLimit() {
         return optionOrRaise(addReplicas(), Raise.When.NOW, "m")

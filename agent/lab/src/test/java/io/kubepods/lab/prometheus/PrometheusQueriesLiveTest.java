@@ -67,7 +67,10 @@ class PrometheusQueriesLiveTest {
                 RunningPrometheus prometheus = new RunningPrometheus(
                         directory,
                         RunningPrometheus.EACH_SECOND
-                                + job.formatted(demo.port(), targetLabels, relabeling.replace("sourceLabels", "source_labels")))) {
+                                + job.formatted(
+                                        demo.port(),
+                                        targetLabels,
+                                        relabeling.replace("sourceLabels", "source_labels")))) {
             prometheus.awaitScrapes(2);
             assertEquals("2", prometheus.query("count(group by (namespace) (kubepods_pod_info))"));
             assertEquals("2", prometheus.query("count(kubepods_node_info) + count(kubepods_agent_build_info)"));
