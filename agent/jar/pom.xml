@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kubepods-exporter</artifactId>
-  <name>kubepods-exporter</name>
+  <name>kubepods-jar</name>
   <description>Packs the agent, the plugin and their libraries into one jar, and tests that jar.</description>
 
   <properties>

@@ -68,5 +68,5 @@ cause_kills after
 await has_series "timestamp(kubepods_agent_build_info) > $EPOCHSECONDS + 140"
 query "$(<"$share/query")" >"$out/agent.json"
 query 'sum by (pod) (round(increase(container_oom_events_total{container!=""}[1h])))' >"$out/cadvisor.json"
-query 'group by (alertname, pod) (last_over_time(ALERTS{alertstate="firing"}[1h]))' >"$out/alerts.json"
+query 'group by (alertname, namespace, pod) (last_over_time(ALERTS{alertstate="firing"}[1h]))' >"$out/alerts.json"
 query 'max_over_time(kubepods_ooms_total[1h])' >"$out/series.json"
