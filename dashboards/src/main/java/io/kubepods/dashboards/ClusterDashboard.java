@@ -109,12 +109,12 @@ final class ClusterDashboard {
             List.of(Variable.CLUSTER, Variable.NAMESPACES, THROTTLED_PODS, DELAYED_PODS, FULL_PODS),
             List.of(),
             List.of(
-                    RATIO.size(6, 10),
-                    DELAY.size(6, 10),
-                    WORKING_SET.size(6, 10),
+                    RATIO.size(6, 11),
+                    DELAY.size(6, 11),
+                    WORKING_SET.size(6, 11),
                     SharedPanels.oomBars("namespace, workload", "{{namespace}}/{{workload}}")
-                            .size(6, 10),
-                    AlertPanels.OF_CLUSTER.size(24, 10)),
+                            .size(6, 11),
+                    AlertPanels.OF_CLUSTER.size(24, 9)),
             List.of(
                     Row.of("Problems and terminations", SharedPanels.PROBLEMS.size(24, 12), SharedPanels.TERMINATIONS),
                     Row.of(
