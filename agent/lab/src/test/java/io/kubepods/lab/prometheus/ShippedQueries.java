@@ -66,6 +66,7 @@ final class ShippedQueries {
         ShippedQueries queries = new ShippedQueries();
         queries.intervals.putAll(new ShippedQueries(commit).intervals);
         queries.addDashboard(dashboard);
+        queries.path("", "kubepods_pod_info", 0); // the benchmark counts the pods by it
         return queries;
     }
 
