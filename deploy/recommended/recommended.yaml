@@ -318,22 +318,23 @@ spec:
         annotations:
           description: '{{ if eq $labels.cause "unknown" }}The agent does not know which
             limit was hit. {{- else }}The kernel killed a process at {{ if match "^spec"
-            $labels.setting }}the pod''s{{ else }}a{{ end }} memory limit{{ with $labels.limit
-            }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }} {{- if eq $labels.workload
-            "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert=~"oom|oom_loop",
+            (index $labels "setting") }}the pod''s{{ else }}a{{ end }} memory limit{{
+            with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
+            {{- if eq $labels.workload "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert=~"oom|oom_loop",
             cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index
             $labels "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} One of the pods is {{ .Labels.pod }}.{{
-            end }}{{ end }} {{- if $labels.leak }} Its memory grows steadily, so look
-            for a leak. A higher limit only gains time.{{ end }} {{- if $labels.option
-            }} Set {{ $labels.option }}. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
-            }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
-            }}Mi {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }}
-            if the nodes have room{{ end }}. {{- if match "^spec" $labels.setting }} The
-            command shows if the containers'' own limits must rise too.{{ end }} {{- else
-            if $labels.no_room }} The node is too small for a higher memory limit. Use
-            larger nodes, or let the program use less.{{ end }} Run: kubectl kubepods
-            {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind
+            end }}{{ end }} {{- if $labels.option }} Set {{ $labels.option }}. {{- else
+            if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and
+            {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit
+            }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{
+            with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+            {{- if match "^spec" (index $labels "setting") }} The command shows whether
+            more limits must rise.{{ end }} {{- else if $labels.no_room }} The node is
+            too small for a higher memory limit. Use larger nodes, or let the program
+            use less.{{ end }} {{- if $labels.leak }} Its memory was still growing, so
+            look for a leak if it is killed again.{{ end }} Run: kubectl kubepods {{ if
+            eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind
             "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
             }} -n {{ $labels.namespace }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
@@ -357,20 +358,21 @@ spec:
           severity: warning
       - alert: KubepodsOomLoop
         annotations:
-          description: 'It was killed at least three times at {{ if match "^spec" $labels.setting
-            }}the pod''s{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{
-            . }}{{ end }} ({{ $labels.cause }}). {{- if $labels.leak }} Its memory grows
-            steadily, so look for a leak. A higher limit only gains time.{{ end }} {{-
-            if $labels.option }} Set {{ $labels.option }}. {{- else if gt $value 0.0 }}
-            Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to
-            {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit }}, and {{ . }}
-            to {{ $labels.limit }} if the nodes have room{{ end }}. {{- if match "^spec"
-            $labels.setting }} The command shows if the containers'' own limits must rise
-            too.{{ end }} {{- else if $labels.no_room }} The node is too small for a higher
-            memory limit. Use larger nodes, or let the program use less.{{ end }} Run:
-            kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain
-            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
+          description: 'It was killed at least three times at {{ if match "^spec" (index
+            $labels "setting") }}the pod''s{{ else }}a{{ end }} memory limit{{ with $labels.limit
+            }} of {{ . }}{{ end }} ({{ $labels.cause }}). {{- if $labels.option }} Set
+            {{ $labels.option }}. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
+            }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
+            }}Mi {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }}
+            if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new
+            limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index $labels "setting")
+            }} The command shows whether more limits must rise.{{ end }} {{- else if $labels.no_room
+            }} The node is too small for a higher memory limit. Use larger nodes, or let
+            the program use less.{{ end }} {{- if $labels.leak }} Its memory was still
+            growing, so look for a leak if it is killed again.{{ end }} Run: kubectl kubepods
+            {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind
+            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
+            }} -n {{ $labels.namespace }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
@@ -415,8 +417,10 @@ spec:
           severity: warning
       - alert: KubepodsPodDown
         annotations:
-          description: 'Other replicas may still work. {{- if eq $labels.setting "requests.cpu"
-            }} It waited for CPUs that other work used, which probably made a probe fail.{{
+          description: '{{ with $labels.cause }}Its status showed {{ . }}. {{ end }}Other
+            replicas may still work. {{- if eq $labels.setting "requests.cpu" }} It waited
+            for CPUs that other work used, which probably made a probe fail. {{- else
+            if eq $labels.setting "limits.cpu" }} It was throttled, which may be the cause.{{
             end }} {{- if $labels.option }} Set {{ $labels.option }}. {{- else if gt $value
             1e9 }} The node cannot spare more CPU, so add replicas instead of raising
             the limit. {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with
@@ -434,54 +438,53 @@ spec:
             }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} is down, or keeps
             failing.'
         expr: |
-          topk without (limit, request, also) (1,
-            max without (pod, instance, node, recommended, muted_by, problem,
-                kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-                service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-                zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
-              round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="pod_down", muted_by="", exported_namespace=""}[30m]))
-              or ceil(last_over_time(kubepods_alert_recommended_bytes{alert="pod_down", muted_by="", exported_namespace=""}[30m]) / 2^20)
-              or 0 * last_over_time(kubepods_alert{alert="pod_down", muted_by="", exported_namespace=""}[30m])))
+          max without (pod, instance, node, recommended, muted_by, problem,
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
+            floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="pod_down", muted_by="", exported_namespace=""}[30m]) + 0.5)
+            or ceil(last_over_time(kubepods_alert_recommended_bytes{alert="pod_down", muted_by="", exported_namespace=""}[30m]) / 2^20)
+            or 0 * last_over_time(kubepods_alert{alert="pod_down", muted_by="", exported_namespace=""}[30m]))
         labels:
           severity: warning
       - alert: KubepodsRestartsWhileThrottled
         annotations:
           description: 'It was terminated at least twice, probably because {{ if match
-            "^spec" $labels.setting }}the pod''s{{ else }}a{{ end }} CPU limit{{ with
-            $labels.limit }} of {{ . }}{{ end }} makes a probe fail. {{- if $labels.option
+            "^spec" (index $labels "setting") }}the pod''s{{ else }}a{{ end }} CPU limit{{
+            with $labels.limit }} of {{ . }}{{ end }} makes a probe fail. {{- if $labels.option
             }} Set {{ $labels.option }}. {{- else if gt $value 1e9 }} The node cannot
             spare more CPU, so add replicas instead of raising the limit. {{- else if
             gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{
-            . }}{{ end }} to {{ printf "%.0f" $value }}m. {{- if match "^spec" $labels.setting
-            }} The command shows if the containers'' own limits must rise too.{{ end }}
-            {{- if match "requests" (print $labels.also) }} The new request reserves that
-            much CPU. If an autoscaler scales it by CPU utilization, lower that target
-            too, or you get fewer replicas. The surest fix is to remove the limit, but
-            a Guaranteed pod becomes Burstable if you remove or raise only the limit.
-            {{- else }} The surest fix is to remove the limit.{{ end }}{{ end }} Run:
-            kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain
-            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
+            . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }}
+            With the new limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index
+            $labels "setting") }} The command shows whether more limits must rise.{{ end
+            }} {{- if match "requests" (print $labels.also) }} The new request reserves
+            that much CPU. If an autoscaler scales it by CPU utilization, lower that target
+            too, or you get fewer replicas.{{ end }}{{ end }} {{- if $labels.exec_probe
+            }} Its exec probe also uses this limit, so it may be enough to make the probe
+            cheaper or rarer.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
             }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps restarting
             while it is throttled.'
         expr: |
-          topk without (limit, request, also) (1,
-            max without (pod, instance, node, recommended, muted_by,
-                kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-                service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-                zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
-              round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m]))
-              or 0 * last_over_time(kubepods_alert{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m])))
+          max without (pod, instance, node, recommended, muted_by,
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
+            floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m]) + 0.5)
+            or 0 * last_over_time(kubepods_alert{alert="restarts_while_throttled", muted_by="", exported_namespace=""}[30m]))
         labels:
           severity: warning
       - alert: KubepodsThrottledTooLong
         annotations:
           description: 'Container {{ $labels.container }} waits for {{ if match "^spec"
-            $labels.setting }}the pod''s{{ else }}a{{ end }} CPU limit{{ with $labels.limit
-            }} of {{ . }}{{ end }}. {{- range printf `max(last_over_time(kubepods_alert{alert="throttled",
+            (index $labels "setting") }}the pod''s{{ else }}a{{ end }} CPU limit{{ with
+            $labels.limit }} of {{ . }}{{ end }}. {{- range printf `max(last_over_time(kubepods_alert{alert="throttled",
             cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index
             $labels "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} {{ if gt .Value 0.0 }}Each delay lasts
@@ -490,28 +493,28 @@ spec:
             if gt $value 1e9 }} The node cannot spare more CPU, so add replicas instead
             of raising the limit. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
             }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
-            }}m. {{- if match "^spec" $labels.setting }} The command shows if the containers''
-            own limits must rise too.{{ end }} {{- if match "requests" (print $labels.also)
+            }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{
+            end }} {{- if match "^spec" (index $labels "setting") }} The command shows
+            whether more limits must rise.{{ end }} {{- if match "requests" (print $labels.also)
             }} The new request reserves that much CPU. If an autoscaler scales it by CPU
-            utilization, lower that target too, or you get fewer replicas. The surest
-            fix is to remove the limit, but a Guaranteed pod becomes Burstable if you
-            remove or raise only the limit. {{- else }} The surest fix is to remove the
-            limit.{{ end }}{{ end }} If no client waits, the runbook says how to accept
-            the delay. Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{
-            else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
-            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}'
+            utilization, lower that target too, or you get fewer replicas.{{ end }}{{
+            end }} {{- if $labels.exec_probe }} Its exec probe also uses this limit, so
+            it may be enough to make the probe cheaper or rarer.{{ end }} If no client
+            waits, the runbook says how to accept the delay. Run: kubectl kubepods {{
+            if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
+            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
+            }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
           summary: A CPU limit keeps delaying the work of {{ if eq $labels.workload "*"
             }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
             }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}.
         expr: |
-          topk without (limit, request, also) (1,
-            max without (pod, instance, node, recommended, muted_by, problem,
-                kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-                service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-                zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
-              round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="throttled", muted_by="", exported_namespace=""}[30m]))
-              or 0 * last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""}[30m])))
+          max without (pod, instance, node, recommended, muted_by, problem,
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
+            floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="throttled", muted_by="", exported_namespace=""}[30m]) + 0.5)
+            or 0 * last_over_time(kubepods_alert{alert="throttled", muted_by="", exported_namespace=""}[30m]))
         labels:
           severity: warning
       - alert: KubepodsCpuContention
@@ -532,26 +535,26 @@ spec:
             }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} keeps waiting for
             the CPUs of its node.'
         expr: |
-          topk without (limit, request, also) (1,
-            max without (pod, instance, node, recommended, muted_by,
-                kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-                service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-                zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
-              round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="cpu_contention", muted_by="", exported_namespace=""}[30m]))
-              or 0 * last_over_time(kubepods_alert{alert="cpu_contention", muted_by="", exported_namespace=""}[30m])))
+          max without (pod, instance, node, recommended, muted_by,
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
+            floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="cpu_contention", muted_by="", exported_namespace=""}[30m]) + 0.5)
+            or 0 * last_over_time(kubepods_alert{alert="cpu_contention", muted_by="", exported_namespace=""}[30m]))
         labels:
           severity: warning
       - alert: KubepodsReclaiming
         annotations:
           description: 'It rereads its files or waits for memory at {{ if match "^spec"
-            $labels.setting }}the pod''s{{ else }}a{{ end }} limit{{ with $labels.limit
+            (index $labels "setting") }}the pod''s{{ else }}a{{ end }} limit{{ with $labels.limit
             }} of {{ . }}{{ end }}. {{- if $labels.option }} Set {{ $labels.option }}.
             {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also
             }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit
-            }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}. {{-
-            if match "^spec" $labels.setting }} The command shows if the containers''
-            own limits must rise too.{{ end }} {{- else if $labels.no_room }} The node
-            is too small for a higher memory limit. Use larger nodes, or let the program
+            }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{
+            with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+            {{- if match "^spec" (index $labels "setting") }} The command shows whether
+            more limits must rise.{{ end }} {{- else if $labels.no_room }} The node is
+            too small for a higher memory limit. Use larger nodes, or let the program
             use less.{{ end }} If it reads more data than the node can cache, no limit
             may be enough. Then add the annotation kubepods-exporter/accept: reclaiming
             to the pod template. Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{
@@ -575,17 +578,17 @@ spec:
           severity: warning
       - alert: KubepodsMemoryGrows
         annotations:
-          description: 'Look for a leak. A higher limit only delays the kill. {{- range
-            printf `min(last_over_time(kubepods_alert{alert="memory_grows", cluster=%q,
-            namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels
-            "cluster") $labels.namespace $labels.workload (index $labels "container")
+          description: 'It may have a leak. {{- range printf `min(last_over_time(kubepods_alert{alert="memory_grows",
+            cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index
+            $labels "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} At this rate, the memory reaches a limit
             in {{ .Value | humanizeDuration }}.{{ end }} {{- if $labels.option }} Set
             {{ $labels.option }}. {{- else if gt $value 0.0 }} To gain time, raise {{
             $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf
             "%.0f" $value }}Mi {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit
-            }} if the nodes have room{{ end }}. {{- if match "^spec" $labels.setting }}
-            The command shows if the containers'' own limits must rise too.{{ end }} {{-
+            }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the
+            new limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index $labels
+            "setting") }} The command shows whether more limits must rise.{{ end }} {{-
             else if $labels.no_room }} The node is too small for a higher memory limit.
             Use larger nodes, or let the program use less.{{ end }} Run: kubectl kubepods
             {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
@@ -608,19 +611,20 @@ spec:
           severity: warning
       - alert: KubepodsMemoryNearLimit
         annotations:
-          description: 'Its working set stays near {{ if match "^spec" $labels.setting
-            }}the pod''s{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{
-            end }}, and the kernel can free hardly any of it. {{- if $labels.option }}
-            Set {{ $labels.option }}. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
+          description: 'Its working set stays near {{ if match "^spec" (index $labels
+            "setting") }}the pod''s{{ else }}a{{ end }} limit{{ with $labels.limit }}
+            of {{ . }}{{ end }}, and the kernel can free hardly any of it. {{- if $labels.option
+            }} Set {{ $labels.option }}. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
             }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
             }}Mi {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }}
-            if the nodes have room{{ end }}. {{- if match "^spec" $labels.setting }} The
-            command shows if the containers'' own limits must rise too.{{ end }} {{- else
-            if $labels.no_room }} The node is too small for a higher memory limit. Use
-            larger nodes, or let the program use less.{{ end }} Run: kubectl kubepods
-            {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
-            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
-            }} -n {{ $labels.namespace }}'
+            if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new
+            limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index $labels "setting")
+            }} The command shows whether more limits must rise.{{ end }} {{- else if $labels.no_room
+            }} The node is too small for a higher memory limit. Use larger nodes, or let
+            the program use less.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -643,13 +647,14 @@ spec:
             {{ $labels.option }}. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
             }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
             }}Mi {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }}
-            if the nodes have room{{ end }}. {{- if match "^spec" $labels.setting }} The
-            command shows if the containers'' own limits must rise too.{{ end }} {{- else
-            if $labels.no_room }} The node is too small for a higher memory limit. Use
-            larger nodes, or let the program use less.{{ end }} Run: kubectl kubepods
-            {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
-            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
-            }} -n {{ $labels.namespace }}'
+            if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new
+            limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index $labels "setting")
+            }} The command shows whether more limits must rise.{{ end }} {{- else if $labels.no_room
+            }} The node is too small for a higher memory limit. Use larger nodes, or let
+            the program use less.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -669,9 +674,12 @@ spec:
       - alert: KubepodsNodeOom
         annotations:
           description: 'All pods together, or the node itself, had no memory left ({{
-            $labels.cause }}). {{- with $labels.culprit }} The likely cause is {{ . }}.{{
-            end }} Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance
-            }}'
+            $labels.cause }}). {{- range printf `topk(3, max by (namespace, pod) (last_over_time(kubepods_alert{alert="node_oom_victim",
+            cluster=%q, instance=%q}[5m])))` (index $labels "cluster") (index $labels
+            "instance") | query }} It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{
+            end }} {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }} Raise
+            the pods'' requests.memory to what they use. Run: kubectl kubepods incidents
+            -A --node {{ or $labels.node $labels.instance }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
           summary: Node {{ or $labels.node $labels.instance }} killed processes of pods
             that were within their limits.
@@ -781,24 +789,24 @@ spec:
             {{- else if eq $labels.cause "system_service" }} This system service uses
             much of the CPU time. Unless pods depend on it, limit it. {{- else if eq $labels.cause
             "low_requests" }} Some waiting pods request less CPU than they need. Raise
-            their requests.cpu. {{- else }} The node is full, so higher requests do not
-            help. Add nodes, or run fewer pods.{{ end }} {{ if $labels.workload }}Run:
-            kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain
-            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }}{{ end }} -n {{ $labels.namespace }} {{- else }}Run: kubectl kubepods
-            explain node/{{ or $labels.node $labels.instance }}{{ end }}'
+            their requests.cpu. {{- else }} Add nodes, or run fewer pods. If the node
+            has CPU left to request, a higher requests.cpu may also help a waiting pod.{{
+            end }} {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }} {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance
+            }}{{ end }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
           summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep
             waiting{{ end }} for the CPUs of {{ or $labels.node $labels.instance "its
             nodes" }}.'
         expr: |
-          bottomk without (limit, request, also) (1,
-            min without (pod, instance, node, recommended, muted_by,
-                kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
-                service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
-                zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
-              round(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m]))
-              or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m])))
+          min without (pod, instance, node, recommended, muted_by,
+              kubernetes_node, kubernetes_pod_name, controller_revision_hash, pod_template_generation, helm_sh_chart, app_kubernetes_io_version,
+              service_instance_id, service_version, server_address, net_host_name, host_name, k8s_node_name, k8s_pod_name, k8s_pod_uid, k8s_pod_ip, k8s_pod_start_time,
+              zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
+            floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m]) + 0.5)
+            or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m]))
           or last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload=""}[30m])
         labels:
           severity: warning
