@@ -126,7 +126,7 @@ tests:
     - exp_labels: {alert: "pod_down", setting: "limits.cpu", limit: "20m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
-        description: "Other replicas may still work. Raise limits.cpu to 1000m. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "Other replicas may still work. It was throttled, which may be the cause. Raise limits.cpu to 1000m. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
     - exp_labels: {alert: "pod_down", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
