@@ -36,13 +36,42 @@ class OomEndsTest extends EndsNode {
         "70, 137, OOMKilled, killed oom, it had survived an OOM kill 1 min before",
     })
     void theKernelDecidesWhatWasAnOomKill(int secondsLater, int code, String reason, String causes, String words) {
-        node.count(containerPath(1, 1), PlainNode.Event.OOM, 1);
-        node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 1);
+        killProcessIn(1);
         ticks(secondsLater);
         end("", "", exit(1, code, reason));
         assertEquals(causes, causes());
         assertHas(words, line());
         assertEquals(1, counted());
+    }
+
+    /** Both cgroups are removed before they are read again, so the ledger gives both kills to the newer one. */
+    @Test
+    void twoInstancesAreKilledWithinTwoTicks() {
+        killProcessIn(1);
+        ticks(70);
+        killProcessIn(1);
+        node.remove(containerPath(1, 1));
+        node.add(uid(1), id(2));
+        node.writeEvents(containerPath(1, 2));
+        show("", "", mains(restarted(2, 1)));
+        killProcessIn(2);
+        node.remove(containerPath(1, 2));
+        show("", "", mains(restarted(3, 2)));
+        ticks(20);
+        assertEquals("oom oom oom", causes());
+        assertEquals(2, counted());
+    }
+
+    private void killProcessIn(int container) {
+        node.count(containerPath(1, container), PlainNode.Event.OOM, 1);
+        node.count(containerPath(1, container), PlainNode.Event.OOM_KILL, 1);
+    }
+
+    private static String restarted(int id, int killedId) {
+        return """
+                {name: main, containerID: ID%d, restartCount: %d, state: {running: {}},
+                 lastState: {terminated: {containerID: ID%d, exitCode: 137, reason: OOMKilled, finishedAt: NOW}}}
+                """.formatted(id, killedId, killedId);
     }
 
     @ParameterizedTest

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If the whole pod was removed, only its slice has counted the kills. The same steps then find the pod first.
  */
 final class OomAttribution {
+    /** The kills of a child without a name are exported for its pod or slice. */
+    private static final String UNKNOWN_NAME = "";
+
     private final TrackedCgroups cgroups;
     private final OomHistory history;
     private final PodSource source;
@@ -36,14 +39,8 @@ final class OomAttribution {
     }
 
     /**
-     * Gives the unexplained kills of a pod or slice to its removed children, in this order:
-     *
-     * <ol>
-     *   <li>to the children that the kernel log names,
-     *   <li>to a child that was removed when only a part of its kills had been read,
-     *   <li>to the only removed child,
-     *   <li>to an unknown child. Its kills are exported for the pod, without a container.
-     * </ol>
+     * Gives the unexplained kills of a pod or slice to its removed children. Kills go first to the children that the kernel log names, then to
+     * those that were removed in the middle of an OOM. One child gets the rest.
      *
      * @param downtime null unless the kills may be from while the agent was down
      */
@@ -59,17 +56,27 @@ final class OomAttribution {
             assignToLoggedPods(parent, left);
         }
         CgroupOomCounters partlyRead = completePartlyReadChildren(parent, left);
-        if (left.kills() == 0 && left.groupKills() == 0) {
-            return;
+        if (left.kills() > 0 || left.groupKills() > 0) {
+            boolean mayHaveUnseenChild = downtime != null && downtime.mayHideChildOf(parent);
+            left.giveAllTo(childForTheRest(parent, left, partlyRead, mayHaveUnseenChild));
         }
-        if (partlyRead != null && left.groupKills() == 0) { // another group kill would be another incident
-            left.giveAllTo(partlyRead);
-        } else if (downtime != null && downtime.mayHideChildOf(parent)) {
-            left.giveAllTo(cgroups.addNeverRead(parent, ""));
-        } else {
-            CgroupOomCounters only = onlyRemovedChild(parent, left);
-            left.giveAllTo(only != null ? only : addUnknownChild(parent));
+    }
+
+    /** @param mayHaveUnseenChild true if a child may have come and gone while the agent was down */
+    private CgroupOomCounters childForTheRest(
+            CgroupOomCounters parent,
+            UnexplainedEvents left,
+            @Nullable CgroupOomCounters partlyRead,
+            boolean mayHaveUnseenChild) {
+        boolean isAnotherOom = left.groupKills() > 0 || (mayHaveUnseenChild && left.ooms() > 0);
+        if (partlyRead != null && !isAnotherOom) {
+            return partlyRead;
         }
+        if (mayHaveUnseenChild) {
+            return cgroups.addNeverRead(parent, UNKNOWN_NAME);
+        }
+        CgroupOomCounters only = onlyRemovedChild(parent, left);
+        return only != null ? only : addUnknownChild(parent);
     }
 
     /** An OOM event that is not followed by a kill must not become the cause of a later kill. */
@@ -109,7 +116,7 @@ final class OomAttribution {
 
     /** If the pod's spec has only one container, the child gets its name. */
     private CgroupOomCounters addUnknownChild(CgroupOomCounters parent) {
-        CgroupOomCounters unknown = cgroups.addNeverRead(parent, "");
+        CgroupOomCounters unknown = cgroups.addNeverRead(parent, UNKNOWN_NAME);
         Pod pod = parent.pod == null ? null : source.find(parent.pod.uid);
         if (pod != null && !pod.info().onlyContainer().isEmpty()) {
             unknown.owner.identifyAs(pod.info().onlyContainer());
@@ -125,7 +132,7 @@ final class OomAttribution {
             if (child.isRemoved() && child.unrecorded(KILL) > 0) {
                 long missingGroupKills = leastGroupKills(child) - child.unrecorded(GROUP_KILL);
                 long missingOoms = child.ooms.hasRisenRecently() ? 0 : 1;
-                left.giveTo(child, 0, missingGroupKills, missingOoms);
+                left.giveTo(child, /* maxKills= */ 0, missingGroupKills, missingOoms);
                 last = child;
             }
         }
@@ -170,11 +177,12 @@ final class OomAttribution {
                 && (start == 0 || (start > 0 && source.find(report.podUid()) != null));
     }
 
-    /** Gives the child what the log has, but its counters lack. Each report is one OOM. */
+    /** Gives the child what the log has, but its counters lack. Each report is one OOM, with at most one group kill. */
     private static void assignReports(List<Report> reports, CgroupOomCounters child, UnexplainedEvents left) {
         long kills = reports.stream().mapToLong(report -> report.kills().size()).sum();
-        long ooms = reports.size();
-        left.giveTo(child, kills - child.unrecorded(KILL), ooms - child.unrecorded(GROUP_KILL), ooms);
+        long missingKills = kills - child.unrecorded(KILL);
+        long missingGroupKills = reports.size() - child.unrecorded(GROUP_KILL);
+        left.giveTo(child, missingKills, missingGroupKills, reports.size());
     }
 
     private static Map<String, List<Report>> groupBy(List<Report> reports, Function<Report, String> key) {

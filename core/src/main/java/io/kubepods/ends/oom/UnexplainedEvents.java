@@ -35,6 +35,10 @@ final class UnexplainedEvents {
         return groupKills;
     }
 
+    long ooms() {
+        return ooms;
+    }
+
     void giveAllTo(CgroupOomCounters child) {
         giveTo(child, kills, groupKills, ooms);
     }

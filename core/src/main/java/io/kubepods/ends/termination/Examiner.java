@@ -62,10 +62,12 @@ final class Examiner {
         }
         KillMatcher kills = new KillMatcher(log, ooms, exit.pod, exit.id, exit.container.name(), status, time);
         boolean wasWatched = clock.wasRunning(time);
-        // If two instances of a container are removed between two reads, the ledger may give the kill to the wrong one.
+        // If two instances of a container are removed between two reads, the ledger may give their kills to the wrong
+        // one.
         boolean trustsStatus = isSettled && status.isOomKilled();
-        Optional<Termination> own =
-                kills.inOwnPod(id -> trustsStatus ? log.hasEnded(exit.pod.uid(), id) : isKnown(exit, id), wasWatched);
+        Optional<Termination> own = kills.inOwnPod(
+                kill -> trustsStatus ? hasEndedItsContainer(kill) : isKnown(exit, KillMatcher.containerId(kill)),
+                wasWatched);
         OomIncident oom = own.map(Termination::oom)
                 .orElseGet(() -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
         boolean isOom =
@@ -100,6 +102,10 @@ final class Examiner {
         if (isSuspect) {
             recorder.record(kill.toBuilder().kill(KillState.HAS_SUSPECT));
         }
+    }
+
+    private boolean hasEndedItsContainer(Termination kill) {
+        return kill.hasExit() && log.hasEnded(kill.podUid(), KillMatcher.containerId(kill));
     }
 
     private boolean isKnown(Exit exit, String id) {

@@ -22,24 +22,28 @@ record KillMatcher(
     private static final Duration LATEST = Duration.ofHours(1);
 
     /**
-     * @param isKnown true for the id of a container that keeps its own kills, unlike a sandbox
+     * @param staysWithItsContainer false for a kill that can have ended another container than the one that it is counted for, as in a sandbox
      * @param wasWatched false if no agent ran at this end. Without the kernel log, its kill then has the time of the next agent's start
      */
-    Optional<Termination> inOwnPod(Predicate<String> isKnown, boolean wasWatched) {
+    Optional<Termination> inOwnPod(Predicate<Termination> staysWithItsContainer, boolean wasWatched) {
         Duration late = Duration.ofNanos(wasWatched ? 0 : Math.min(history.downtimeNanos(), LATEST.toNanos()));
         List<Termination> ofPod =
                 log.ofPod(pod.uid()).filter(Termination::isCountedKill).toList();
         Stream<Termination> own =
-                ofPod.stream().filter(each -> oom(each).containerId().equals(id));
+                ofPod.stream().filter(each -> containerId(each).equals(id));
         // A kill in a sandbox can end several containers, so one that already has an exit is the last choice.
         Stream<Termination> unassigned = ofPod.stream()
-                .filter(each -> !isKnown.test(oom(each).containerId())
-                        && Causes.canHaveEnded(oom(each), name, exit, time, late))
+                .filter(each ->
+                        !staysWithItsContainer.test(each) && Causes.canHaveEnded(oom(each), name, exit, time, late))
                 .sorted(Comparator.comparing(Termination::hasExit));
         // The instance may have survived its own kill, and then have had one that only its pod has counted.
         return Stream.concat(own, unassigned)
                 .min(Comparator.comparing(
                         each -> !Causes.isOom(exit, Duration.between(oom(each).time(), time))));
+    }
+
+    static String containerId(Termination kill) {
+        return oom(kill).containerId();
     }
 
     private static OomIncident oom(Termination kill) {

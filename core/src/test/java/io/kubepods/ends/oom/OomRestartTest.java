@@ -275,6 +275,25 @@ class OomRestartTest extends NodeScenario {
         assertEquals(Map.of("kubepods", "2 unknown=1", "burstable", "2 unknown=1"), oom.shown());
     }
 
+    @Test
+    void aKillJustBeforeTheStopDoesNotAttractThoseOfUnseenPods() {
+        oom.twoContainers("max");
+        node.write(containerPath(1, 1), "memory.oom.group", "0\n");
+        oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
+        new SavedState(node.sampler).markUnsaved(); // as when the agent stops
+        oom.tick();
+        String unseen = oom.container(2, 3, "max", MEBI_20);
+        oom.oom(unseen, unseen, 1, false);
+        oom.remove(podPath(1));
+        oom.remove(podPath(2));
+        node.clock.advance(Duration.ofSeconds(30));
+        oom.restartAndSettle();
+
+        assertEquals(
+                List.of("", "shop-0"),
+                node.sampler.ooms().stream().map(OomIncident::pod).sorted().toList());
+    }
+
     @ParameterizedTest
     @CsvSource({"0, false", "1, false", "2, false", "3, false", "0, true", "1, true", "2, true", "3, true"})
     void aStopSoonAfterAKillKeepsItsCause(int ticks, boolean isReadBeforeRemoval) {
