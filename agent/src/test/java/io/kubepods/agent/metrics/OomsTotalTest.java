@@ -10,6 +10,7 @@ import io.kubepods.agent.support.TestPod;
 import io.kubepods.ends.oom.ScrapedOoms;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +77,18 @@ class OomsTotalTest {
     }
 
     @Test
+    void theTimeOfTheLastKillHasMilliseconds() throws IOException {
+        node.node.clock.advance(Duration.ofMillis(250));
+        pod.oomKill();
+        node.pass(3);
+        assertEquals(
+                List.of(0.25),
+                Exposition.of(node.scrapeAll(), "kubepods_container_oom_last_timestamp_seconds").stream()
+                        .map(each -> each.value() % 1)
+                        .toList());
+    }
+
+    @Test
     void aDeletedPodWaitsForAScrapeAndEndsTenMinutesLater() throws IOException {
         node.setScraperUp(false);
         pod.killProcess().delete();
@@ -116,8 +129,9 @@ class OomsTotalTest {
         TestPod late = node.run("shop", "late-0");
         node.pass(5);
         late.oomKill();
-        expectAfter(20);
+        expectAfter(50);
         restart();
+        expectAfter(30);
         node.setApiUp(true);
         expectAfter(80, 1);
         assertEquals("late-0", series().get(0).label("pod"));

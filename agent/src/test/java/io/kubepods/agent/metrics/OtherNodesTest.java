@@ -125,6 +125,16 @@ class OtherNodesTest {
     }
 
     @Test
+    void crunSetsMemoryHighOnlyOnItsInnerCgroup() throws IOException {
+        node.cgroup(CONTAINER);
+        node.cgroup(CONTAINER + "/container");
+        node.write(CONTAINER, "memory.high", "max\n");
+        node.write(CONTAINER + "/container", "memory.high", 100 * MIB + "\n");
+        assertEquals(100 * MIB, (long)
+                one("kubepods_container_memory_high_bytes", "container", "api").value());
+    }
+
+    @Test
     void anEntrypointStartsAProgramThatRaisesItsLimit() throws IOException {
         node.cgroup(CONTAINER);
         node.init(CONTAINER, 200, "sh");

@@ -338,6 +338,18 @@ class OomLedgerTest extends NodeScenario {
         assertEquals("0", oom.shown("shop-0"));
     }
 
+    @Test
+    void aRemovedSandboxIsNoSuspect() {
+        oom.twoContainers("max");
+        oom.kata(1, 9);
+        oom.tick();
+        oom.ownLimit(containerPath(1, 2), 1);
+        oom.remove(containerPath(1, 2));
+        oom.remove(podPath(1) + "/kata_" + id(9));
+        oom.settle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
+    }
+
     /** A tick reads the first of four kills. */
     private void killCountedInTwoReads() {
         oom.twoContainers("max");

@@ -303,7 +303,7 @@ class PodWatcherTest extends WatcherScenario {
         server.put(pod("a", "api-0", ID));
         start();
         server.stop();
-        Wait.until("failed attempts", () -> watcher.errors(Reason.CONNECTION) > 3);
+        Wait.until("enough failed attempts for the longest delay", () -> watcher.errors(Reason.CONNECTION) > 8);
         awaitName("a", "api-0");
         assertFalse(watcher.isUp());
         server.put(pod("b", "api-1", ID));
