@@ -79,17 +79,17 @@ public final class NodeSampler implements AutoCloseable {
     /** Finds new and removed cgroups, and reads the files that are needed every second. */
     public synchronized void tick() {
         long now = parts.clock.getAsLong();
-        parts.changes.walkTree(now);
+        parts.changes.walkTree(now); // adds new cgroups to the model, and removes deleted ones
         if (parts.tree.isListingIncomplete() && !parts.oomLedger.hasStarted()) {
-            return;
+            return; // the ledger's first tick must see all cgroups, or it would count their kills again later
         }
-        parts.readers.tick(now);
+        parts.readers.tick(now); // reads cpu.stat, memory.events and some memory usage
         parts.oomHistory.readLog(now); // after memory.events, whose kills are then in the log by the next tick
-        parts.oomReader.tick(now);
-        parts.terminations.tick(parts.oomHistory, now, parts.wallMillis.getAsLong());
-        parts.changes.updateNames();
-        parts.runtimeWatcher.tick(now);
-        parts.listener.afterTick(now);
+        parts.oomReader.tick(now); // counts OOM kills
+        parts.terminations.tick(parts.oomHistory, now, parts.wallMillis.getAsLong()); // finds why containers ended
+        parts.changes.updateNames(); // from the API's pods
+        parts.runtimeWatcher.tick(now); // finds runtimes such as the JVM
+        parts.listener.afterTick(now); // the diagnosis runs here
     }
 
     /**
@@ -134,7 +134,7 @@ public final class NodeSampler implements AutoCloseable {
         }
         parts.changes.updateNames();
         parts.readers.scrapes().readFormerSandboxes();
-        parts.model.settlePods(parts.pods, now);
+        parts.model.rankAndAuditPods(parts.pods, now);
     }
 
     /** Passes the model to {@code look}. Reads files only if the last sample is older than this. */

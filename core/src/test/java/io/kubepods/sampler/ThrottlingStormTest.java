@@ -103,13 +103,13 @@ class ThrottlingStormTest extends NodeScenario {
         node.sampler.sample(model -> {
             for (ContainerState container : model.containers()) {
                 String path = container.cgroup().path().substring(1);
-                check(path, container.throttle());
-                long now = container.stalledMicros();
+                check(path, container.throttleWindow());
+                long now = container.throttling().stalledMicros();
                 long before = stalled.getOrDefault(path, 0L);
                 assertTrue(now != Value.ABSENT && now >= before, path + " stalled " + before + " and then " + now);
                 stalled.put(path, now);
             }
-            check(podPath(1), model.shownPods().get(0).throttle());
+            check(podPath(1), model.shownPods().get(0).throttleWindow());
             return model;
         });
     }

@@ -82,7 +82,7 @@ class ThrottlingTrapsTest extends NodeScenario {
     }
 
     private ThrottleWindow apisWindow() {
-        return api().throttle();
+        return api().throttleWindow();
     }
 
     private PodState pod() {
@@ -111,7 +111,7 @@ class ThrottlingTrapsTest extends NodeScenario {
         second(10, 0, 40_000, 40_000);
         assertEquals(0, apisWindow().ratio(), EXACT);
         assertEquals(Double.NaN, apisWindow().waitMicros(), "there was no stop to divide by");
-        assertEquals(40_000, api().stalledMicros());
+        assertEquals(40_000, api().throttling().stalledMicros());
     }
 
     /** 590 stops of 5 ms that end within their periods, and one that does not. */
@@ -161,7 +161,7 @@ class ThrottlingTrapsTest extends NodeScenario {
             add(pod, 1, 1, micros);
             second(0, 0, 0, micros);
         }
-        assertEquals(2_960_000 / 3.0, pod().throttle().waitMicros(), EXACT);
+        assertEquals(2_960_000 / 3.0, pod().throttleWindow().waitMicros(), EXACT);
         assertEquals(2_960_000 / 3.0, apisWindow().waitMicros(), EXACT);
     }
 
@@ -172,8 +172,8 @@ class ThrottlingTrapsTest extends NodeScenario {
             second(10, 9, 700_000, 700_000);
         }
         assertEquals(0.9, apisWindow().ratio(), EXACT);
-        assertEquals(Double.NaN, pod().throttle().ratio());
-        assertEquals(0, pod().throttle().histogram().count());
+        assertEquals(Double.NaN, pod().throttleWindow().ratio());
+        assertEquals(0, pod().throttleWindow().histogram().count());
     }
 
     /** The container's own counter stayed at 20 while its pod's quota throttled it for 3.58 s. */
@@ -185,8 +185,8 @@ class ThrottlingTrapsTest extends NodeScenario {
             second(0, 0, 0, 1_193_000);
         }
         assertEquals(Double.NaN, apisWindow().ratio(), "it has no periods of its own");
-        assertEquals(3_579_000, api().stalledMicros());
-        assertEquals(0.7, pod().throttle().ratio(), EXACT);
+        assertEquals(3_579_000, api().throttling().stalledMicros());
+        assertEquals(0.7, pod().throttleWindow().ratio(), EXACT);
         assertEquals(
                 3_570_000 / 21.0, apisWindow().waitMicros(), EXACT, "as often, and as long, as the pod was stopped");
         assertEquals(0.2, api().effectiveCpuLimit(), EXACT);
@@ -199,7 +199,7 @@ class ThrottlingTrapsTest extends NodeScenario {
         for (int i = 0; i < 30; i++) {
             second(10, 0, 0, 800_000);
         }
-        assertEquals(24_000_000, api().stalledMicros());
+        assertEquals(24_000_000, api().throttling().stalledMicros());
         assertEquals(Double.NaN, apisWindow().waitMicros());
         second(10, 1, 50_000, 800_000);
         assertEquals(50_000, apisWindow().waitMicros(), EXACT);
@@ -212,7 +212,7 @@ class ThrottlingTrapsTest extends NodeScenario {
             add(pod, 10, 10, 790_000);
             second(10, 10, 800_000, 0);
         }
-        assertEquals(2_400_000, api().stalledMicros());
+        assertEquals(2_400_000, api().throttling().stalledMicros());
     }
 
     private void withoutLocal() {
@@ -234,7 +234,7 @@ class ThrottlingTrapsTest extends NodeScenario {
             second(10, 10, 148_000, 796_000);
         }
         assertEquals(1, apisWindow().ratio(), EXACT);
-        assertEquals(3_980_000, api().stalledMicros());
+        assertEquals(3_980_000, api().throttling().stalledMicros());
         assertEquals(79_600, apisWindow().waitMicros(), EXACT, "and not 14,800 by the container's own counter");
     }
 
@@ -246,7 +246,7 @@ class ThrottlingTrapsTest extends NodeScenario {
             add(pod, 10, 10, 1_800_000);
             second(10, 10, 1_380_000, 0);
         }
-        assertEquals(9_000_000, api().stalledMicros());
+        assertEquals(9_000_000, api().throttling().stalledMicros());
         assertEquals(180_000, apisWindow().waitMicros(), EXACT);
     }
 
@@ -263,13 +263,18 @@ class ThrottlingTrapsTest extends NodeScenario {
         stat(LOG, new long[] {0, 0, 0});
         node.ticks(4);
         assertEquals(
-                0, Objects.requireNonNull(node.shown().get("shop/shop-0/log")).stalledMicros());
+                0,
+                Objects.requireNonNull(node.shown().get("shop/shop-0/log"))
+                        .throttling()
+                        .stalledMicros());
         stat(LOG, new long[] {10, 10, 300_000});
         add(pod, 10, 10, 700_000);
         second(10, 10, 0, 0);
         assertEquals(
                 700_000,
-                Objects.requireNonNull(node.shown().get("shop/shop-0/log")).stalledMicros());
+                Objects.requireNonNull(node.shown().get("shop/shop-0/log"))
+                        .throttling()
+                        .stalledMicros());
     }
 
     /** Of 53 periods the container ended 7 throttled, with 0.46 s, and its pod 50; it waited 4.2 s. */
@@ -280,7 +285,7 @@ class ThrottlingTrapsTest extends NodeScenario {
             second(i < 3 ? 11 : 10, i < 2 ? 2 : 1, 92_000, 840_000);
         }
         assertEquals(7 / 53.0, apisWindow().ratio(), EXACT);
-        assertEquals(4_200_000, api().stalledMicros());
+        assertEquals(4_200_000, api().throttling().stalledMicros());
         assertEquals(84_000, apisWindow().waitMicros(), EXACT, "50 stops, and not 7");
     }
 
@@ -309,7 +314,7 @@ class ThrottlingTrapsTest extends NodeScenario {
             node.write(inner, "cpu.stat.local", "throttled_usec " + 800_000L * i + "\n");
             second(10, 10, 10_000, 20_000);
         }
-        assertEquals(50, api().throttling(CpuStat.NR_THROTTLED));
+        assertEquals(50, api().throttling().counter(CpuStat.NR_THROTTLED));
         assertEquals(50, apisWindow().histogram().sum() * 10, EXACT);
         assertEquals(80_000, apisWindow().waitMicros(), EXACT);
     }
@@ -339,7 +344,7 @@ class ThrottlingTrapsTest extends NodeScenario {
         stat(inner, new long[] {3, 2, 100});
         assertArrayEquals(new long[] {3, 2, 100}, ofApi(), "the kernel has reset the counters");
         node.write(inner, "cpu.stat", "");
-        assertEquals(Value.ABSENT, api().throttling(CpuStat.NR_PERIODS));
+        assertEquals(Value.ABSENT, api().throttling().counter(CpuStat.NR_PERIODS));
     }
 
     @Test
@@ -362,9 +367,9 @@ class ThrottlingTrapsTest extends NodeScenario {
     private long[] ofApi() {
         ContainerState api = api();
         return new long[] {
-            api.throttling(CpuStat.NR_PERIODS),
-            api.throttling(CpuStat.NR_THROTTLED),
-            api.throttling(CpuStat.THROTTLED_USEC)
+            api.throttling().counter(CpuStat.NR_PERIODS),
+            api.throttling().counter(CpuStat.NR_THROTTLED),
+            api.throttling().counter(CpuStat.THROTTLED_USEC)
         };
     }
 
@@ -417,7 +422,7 @@ class ThrottlingTrapsTest extends NodeScenario {
                     apisWindow().ratio(), apisWindow().worst(), apisWindow().waitMicros()
                 },
                 EXACT);
-        assertEquals(500_007, api().stalledMicros(), "which never falls");
+        assertEquals(500_007, api().throttling().stalledMicros(), "which never falls");
         second(10, 2, 100_000, 100_000);
         assertEquals(0.2, apisWindow().ratio(), EXACT);
     }
@@ -469,7 +474,7 @@ class ThrottlingTrapsTest extends NodeScenario {
         anotherAgent();
         node.tick();
         assertEquals(Double.NaN, apisWindow().ratio());
-        assertEquals(Double.NaN, pod().throttle().ratio());
+        assertEquals(Double.NaN, pod().throttleWindow().ratio());
     }
 
     @Test
@@ -485,7 +490,7 @@ class ThrottlingTrapsTest extends NodeScenario {
                                 .filter(pod -> pod.uid().equals(uid(2)))
                                 .findFirst()
                                 .orElseThrow())
-                        .throttle()
+                        .throttleWindow()
                         .ratio(),
                 EXACT);
     }
@@ -503,7 +508,7 @@ class ThrottlingTrapsTest extends NodeScenario {
         second(0, 0, 0, 0);
         second(10, 10, 800_000, 800_000);
         second(10, 10, 800_000, 800_000);
-        assertEquals(1_600_000, api().stalledMicros());
+        assertEquals(1_600_000, api().throttling().stalledMicros());
         assertEquals(80_000, apisWindow().waitMicros(), EXACT);
     }
 
@@ -541,7 +546,7 @@ class ThrottlingTrapsTest extends NodeScenario {
             add(pod, 1, 1, 900_000);
             second(0, 0, 0, 900_000);
         }
-        assertEquals(20, pod().throttle().histogram().count());
+        assertEquals(20, pod().throttleWindow().histogram().count());
     }
 
     @Test
@@ -552,13 +557,13 @@ class ThrottlingTrapsTest extends NodeScenario {
         quota(API, "max 100000");
         quota(POD, "max 100000");
         second(0, 0, 0, 0);
-        assertEquals(Value.ABSENT, api().stalledMicros());
+        assertEquals(Value.ABSENT, api().throttling().stalledMicros());
         quota(API, "20000 100000");
         second(10, 5, 250_000, 250_000);
         if (Boolean.getBoolean("kubepods.unwatched")) { // the window starts again one tick later
             second(10, 5, 250_000, 250_000);
         }
         assertEquals(0.5, apisWindow().ratio(), EXACT);
-        assertTrue(api().stalledMicros() >= 1_000_000);
+        assertTrue(api().throttling().stalledMicros() >= 1_000_000);
     }
 }

@@ -103,7 +103,9 @@ record CadvisorRow(
     }
 
     long throttling(CpuStat key) {
-        return container == null ? sample().cpuStat(key) : container.throttling(key);
+        return container == null
+                ? sample().cpuStat(key)
+                : container.throttling().counter(key);
     }
 
     /** The root's limits of memory and swap are what the machine has. */

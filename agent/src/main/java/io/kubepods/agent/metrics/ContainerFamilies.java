@@ -63,7 +63,7 @@ final class ContainerFamilies {
     }
 
     private static double ticks(ContainerState container, boolean hasHistogram, ToLongFunction<TickHistogram> count) {
-        TickHistogram histogram = container.throttle().histogram();
+        TickHistogram histogram = container.throttleWindow().histogram();
         return container.cpuMax().hasQuota() && (!hasHistogram || histogram.mostlyThrottled() > 0)
                 ? (double) count.applyAsLong(histogram)
                 : Double.NaN;
@@ -71,12 +71,14 @@ final class ContainerFamilies {
 
     private static void cpu(CgroupFamilies<ContainerState> all, boolean hasHistogram) {
         all.cpuTime();
-        all.quota(ContainerState::cpuMax, ContainerState::throttling);
+        all.quota(
+                ContainerState::cpuMax,
+                (container, key) -> container.throttling().counter(key));
         all.throttle(
                 ContainerState::cpuMax,
                 ContainerState::effectiveCpuLimit,
                 "the container's or its pod's quota, whichever throttled more periods",
-                ContainerState::throttle);
+                ContainerState::throttleWindow);
         // A rule cannot count the ticks in a native histogram without histogram_count(), which older servers reject.
         all.add("kubepods_container_cpu_throttle_ticks_total", "throttled")
                 .group(MetricGroup.THROTTLE_HISTOGRAMS)
@@ -89,7 +91,9 @@ final class ContainerFamilies {
                         container -> Delay.roundUp(container.cpu().delaySeconds()))
                 .help(
                         "Estimate of the longest delay that the container's or its pod's CPU limit caused in the last minute. No series without throttling. The delay is also unknown while the container is always at its limit.");
-        all.add("kubepods_container_cpu_throttle_ratio_by_pod", ContainerState::podThrottleRatio)
+        all.add(
+                        "kubepods_container_cpu_throttle_ratio_by_pod",
+                        container -> container.throttling().ratioByPod())
                 .help(
                         "Share of periods in the last minute at whose end the pod's CPU limit throttled the container,"
                                 + " 0 to 1. The value is 0 if the container waited for less than 1 % of the minute. Exported only if the pod's limit is lower than what its containers may use together.");
@@ -100,7 +104,7 @@ final class ContainerFamilies {
                 .help("Quota that the container may save for bursts (cpu.max.burst).");
         all.add(
                         "kubepods_container_cpu_stalled_seconds_total",
-                        container -> MetricUnits.seconds(container.stalledMicros()))
+                        container -> MetricUnits.seconds(container.throttling().stalledMicros()))
                 .help(
                         "Time the container had something to run while its own or an ancestor's quota throttled it,"
                                 + " summed over CPUs (cpu.stat.local). Before Linux 6.6, the agent estimates this time from the throttling of the container and its pod.");

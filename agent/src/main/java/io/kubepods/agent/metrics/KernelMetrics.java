@@ -41,7 +41,7 @@ public final class KernelMetrics implements MetricSource {
     private final Table<PodState> pods;
 
     private final Table<SliceState> slices;
-    private final Table<DelayedCount> allOoms;
+    private final Table<DelayedCount> oomsTotal;
     private final Table<OomSeries> containerOoms;
     private final Table<OomSeries> podOoms;
     private final Table<OomTotals.Slice> sliceOoms;
@@ -52,6 +52,7 @@ public final class KernelMetrics implements MetricSource {
     private final RequestFamilies requests;
     private final boolean namesProcesses;
 
+    /** Differs from an earlier one if the labels of a container or pod may have changed. */
     private record Revision(Object subject, int number) {}
 
     /** @param namesProcesses false to leave out exemplars, which name killed processes */
@@ -60,12 +61,14 @@ public final class KernelMetrics implements MetricSource {
         this.sampler = sampler;
 
         requests = new RequestFamilies(settings);
+        // A table has families, and a function for a subject's labels. A large one also has a key, under which it
+        // caches these labels.
         containers = settings.table(
                 ContainerFamilies.all(settings.profile().has("kubepods_container_cpu_throttle_tick_ratio")),
                 ContainerFamilies::labels,
                 container -> new Revision(container, container.pod().revision()));
         slices = settings.table(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));
-        allOoms = settings.table(OomFamilies.ALL_OOMS, OomFamilies::labels, DelayedCount::key);
+        oomsTotal = settings.table(OomFamilies.ALL_OOMS, OomFamilies::labels, DelayedCount::key);
         containerOoms = settings.table(
                 OomFamilies.CONTAINERS,
                 ooms -> Labels.of("container", ooms.container(), "namespace", ooms.namespace(), "pod", ooms.pod()),
@@ -102,8 +105,8 @@ public final class KernelMetrics implements MetricSource {
         TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
         containers.collect(model.shownContainers(), scrape);
         requests.collect(model.shownPods(), scrape);
-        if (allOoms.isWanted(scrape)) {
-            allOoms.collect(sampler.scrapedOoms(ScrapedOoms::scrape), scrape);
+        if (oomsTotal.isWanted(scrape)) {
+            oomsTotal.collect(sampler.scrapedOoms(ScrapedOoms::scrape), scrape);
         }
         containerOoms.collect(ooms.containers(), exemplars, scrape);
         pods.collect(model.shownPods(), scrape);

@@ -44,7 +44,7 @@ final class PodFamilies {
                 pod -> sample(pod).cpuMax(),
                 pod -> sample(pod).cpuMax().cores(),
                 "the pod's own quota",
-                PodState::throttle);
+                PodState::throttleWindow);
         all.cpuWeight();
         all.pressure();
         all.memoryUsage();

@@ -195,7 +195,7 @@ final class NeedsReader {
     private @Nullable Need cpuLimitStep(ContainerState container) {
         LimitDelays delays = container.cpu().limitDelays();
         double bursts = delays.burstCores() > 0 ? delays.burstCores() : delays.recentBurstCores();
-        double limit = container.throttledAt();
+        double limit = container.throttling().limitThatThrottles();
         return limit > 0
                 ? CpuSteps.limit(container.observer().cpu().use(), limit, bursts, delays.isAtLimit(), settings)
                 : null;

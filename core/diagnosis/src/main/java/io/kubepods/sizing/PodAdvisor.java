@@ -67,7 +67,7 @@ final class PodAdvisor {
         NodeState node = model.node();
         PodSizer sizer = null;
         boolean hasBusySidecar = running.stream()
-                .anyMatch(each -> each.isHeldByPod()
+                .anyMatch(each -> each.throttling().isHeldByPod()
                         && BusySidecar.is(spec, each.name(), each.history().coresLastMinute()));
         // The spec has no ephemeral containers, for which the API forbids resources.
         Stream<String> names = spec.containers().isEmpty()
@@ -79,7 +79,7 @@ final class PodAdvisor {
             Needs needs = Needs.UNKNOWN;
             if (container != null && container.observer().isEnough()) {
                 needs = reader.ofRunning(container, now);
-                if (container.isHeldByPod() && reader.isHeldBack(container) && !hasBusySidecar) {
+                if (container.throttling().isHeldByPod() && reader.isHeldBack(container) && !hasBusySidecar) {
                     heldByPod.add(Resource.CPU);
                 }
             }

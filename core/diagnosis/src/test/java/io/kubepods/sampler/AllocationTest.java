@@ -149,7 +149,7 @@ class AllocationTest {
         allocated(100, tick);
         ContainerState any = sampler.sample(model -> model.containers().get(500));
         assertEquals(1_002, (int) sampler.sample(model -> model.containers().size()));
-        assertEquals(0.5, any.throttle().ratio(), 1e-9);
+        assertEquals(0.5, any.throttleWindow().ratio(), 1e-9);
         assertEquals(0, least(0, TICKS, tick), "bytes in " + TICKS + " ticks");
     }
 

@@ -50,7 +50,7 @@ class CalmPodReadsTest extends DiagnosedScenario {
     }
 
     private ThrottleWindow podWindow() {
-        return node.only().pod().throttle();
+        return node.only().pod().throttleWindow();
     }
 
     @Test
@@ -62,7 +62,7 @@ class CalmPodReadsTest extends DiagnosedScenario {
         assertEquals(30, node.readsOf(POD, "cpu.stat"));
         assertEquals(0, node.readsOf(API, "cpu.stat.local"));
         assertEquals(
-                node.only().throttle().histogram().count(),
+                node.only().throttleWindow().histogram().count(),
                 podWindow().histogram().count());
     }
 
@@ -73,10 +73,10 @@ class CalmPodReadsTest extends DiagnosedScenario {
         assertEquals(1, node.readsOf(API, "cpu.stat.local"));
         calm(3);
 
-        assertEquals(0.4, node.only().throttle().worst(), 1e-9);
+        assertEquals(0.4, node.only().throttleWindow().worst(), 1e-9);
         assertEquals(0.6, podWindow().worst(), 1e-9);
         assertEquals(3.0 / periods, podWindow().ratio(), 0.01);
-        assertEquals(90_000, node.only().throttle().throttledMicros());
+        assertEquals(90_000, node.only().throttleWindow().throttledMicros());
     }
 
     /** With equal quotas, the kernel may count a stop for the pod alone. */
@@ -85,7 +85,7 @@ class CalmPodReadsTest extends DiagnosedScenario {
         second(60_000, 4, 0, 1);
 
         assertEquals(0.25, podWindow().worst(), 1e-9);
-        assertEquals(30_000, node.only().throttle().throttledMicros());
+        assertEquals(30_000, node.only().throttleWindow().throttledMicros());
     }
 
     /** Threads on many CPUs can take the whole quota in slices without using it. */
@@ -94,7 +94,7 @@ class CalmPodReadsTest extends DiagnosedScenario {
         second(2_000, 4, 0, 2);
 
         assertEquals(0.5, podWindow().worst(), 1e-9);
-        assertEquals(60_000, node.only().throttle().throttledMicros());
+        assertEquals(60_000, node.only().throttleWindow().throttledMicros());
     }
 
     @Test
@@ -114,6 +114,6 @@ class CalmPodReadsTest extends DiagnosedScenario {
         node.write(inner, "cpu.stat", PlainNode.cpuStat(200_000, 20, 8, 240_000));
         second(200_000, 10, 0, 0);
 
-        assertEquals(0.8, node.only().throttle().worst(), 1e-9);
+        assertEquals(0.8, node.only().throttleWindow().worst(), 1e-9);
     }
 }

@@ -78,9 +78,9 @@ class SharedCpuLimitTest extends DiagnosedScenario {
         afterFiveSeconds();
 
         for (String name : new String[] {"api", "log"}) {
-            assertEquals(0, container(name).throttle().ratio(), name);
-            assertEquals(51 / 52.0, container(name).podThrottleRatio(), EXACT, name);
-            assertEquals(51 / 52.0, container(name).podThrottleWorst(), EXACT, name);
+            assertEquals(0, container(name).throttleWindow().ratio(), name);
+            assertEquals(51 / 52.0, container(name).throttling().ratioByPod(), EXACT, name);
+            assertEquals(51 / 52.0, container(name).throttling().worstRatioByPod(), EXACT, name);
         }
     }
 
@@ -118,10 +118,10 @@ class SharedCpuLimitTest extends DiagnosedScenario {
         counts(LOG, 56, 54, 3_220_000, 4_270_000);
         afterFiveSeconds();
 
-        assertEquals(0, container("api").throttle().ratio());
-        assertEquals(52 / 58.0, container("api").podThrottleRatio(), EXACT);
-        assertEquals(54 / 56.0, container("log").throttle().ratio(), EXACT);
-        assertEquals(52 / 58.0, container("log").podThrottleRatio(), EXACT);
+        assertEquals(0, container("api").throttleWindow().ratio());
+        assertEquals(52 / 58.0, container("api").throttling().ratioByPod(), EXACT);
+        assertEquals(54 / 56.0, container("log").throttleWindow().ratio(), EXACT);
+        assertEquals(52 / 58.0, container("log").throttling().ratioByPod(), EXACT);
     }
 
     @Test
@@ -135,8 +135,8 @@ class SharedCpuLimitTest extends DiagnosedScenario {
         counts(LOG, 0, 0, 0, 20_000);
         afterFiveSeconds();
 
-        assertEquals(50 / 52.0, container("api").podThrottleRatio(), EXACT);
-        assertEquals(0, container("log").podThrottleRatio(), "hardly waited");
+        assertEquals(50 / 52.0, container("api").throttling().ratioByPod(), EXACT);
+        assertEquals(0, container("log").throttling().ratioByPod(), "hardly waited");
     }
 
     /** The kubelet gives a pod the sum of its containers' limits, and the pod is then throttled whenever they are. */
@@ -151,8 +151,8 @@ class SharedCpuLimitTest extends DiagnosedScenario {
         counts(LOG, 54, 52, 3_120_000, 3_630_000);
         afterFiveSeconds();
 
-        assertEquals(52 / 54.0, container("api").throttle().ratio(), EXACT);
-        assertEquals(Double.NaN, container("api").podThrottleRatio());
+        assertEquals(52 / 54.0, container("api").throttleWindow().ratio(), EXACT);
+        assertEquals(Double.NaN, container("api").throttling().ratioByPod());
     }
 
     /** The files of this node do not follow its specs. */

@@ -321,6 +321,6 @@ class SparedReadsTest extends DiagnosedScenario {
             node.write(CONTAINER, "cpu.stat", text.formatted(10 * i, 9 * i, 9_000 * i));
             node.tick();
         }
-        assertTrue(node.only().throttle().ratio() > 0.8);
+        assertTrue(node.only().throttleWindow().ratio() > 0.8);
     }
 }

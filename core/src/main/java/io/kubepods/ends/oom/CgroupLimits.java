@@ -25,7 +25,7 @@ final class CgroupLimits {
     }
 
     /** Takes the values of the last read. Keeps an earlier value if that read has none. */
-    void update() {
+    void takeLastRead() {
         long newMax = container == null
                 ? cgroup.sample().single(CgroupFile.MEMORY_MAX)
                 : container.limit(CgroupFile.MEMORY_MAX);

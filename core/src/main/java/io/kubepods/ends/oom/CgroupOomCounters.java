@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The kernel counts each event in all cgroups above too, and keeps it there if the child is removed. So if a pod has 5 kills and its
  * containers have 3, then 2 are {@link #unexplained}. They happened in a container that was removed before the agent could read them.
+ *
+ * <p>A kill is <i>recorded</i> once the ledger has added it to the exported counts. A removed cgroup is <i>forgotten</i> after its last kill is
+ * recorded. A counter is <i>stale</i> if its last read has failed.
  */
 final class CgroupOomCounters {
     /** Kills are recorded after this many ticks even if there are new ones in each tick. */
@@ -101,21 +104,29 @@ final class CgroupOomCounters {
         if (wasRead) {
             followReset();
         }
-        kills.startTick();
-        kills.age();
-        kills.update(wasRead ? OomEvent.KILL.valueIn(cgroup) : Value.ABSENT);
+        updateKills(wasRead);
+        updateCauses(wasRead);
+        if (isRemoved()) {
+            catchUpWithChildren();
+        }
+        if (kills.wasEverRead()) {
+            owner.exportedCounts().setKnown();
+        }
+    }
 
+    private void updateKills(boolean wasRead) {
+        kills.startTick();
+        kills.ageLastRise();
+        kills.update(wasRead ? OomEvent.KILL.valueIn(cgroup) : Value.ABSENT);
+    }
+
+    private void updateCauses(boolean wasRead) {
         startTickOfCause(groupKills);
         startTickOfCause(ooms);
         startTickOfCause(localOoms);
         if (wasRead) {
             groupKills.update(OomEvent.GROUP_KILL.valueIn(cgroup));
             ooms.update(OomEvent.OOM.valueIn(cgroup));
-        } else if (isRemoved()) {
-            catchUpWithChildren();
-        }
-        if (kills.wasEverRead()) {
-            owner.exportedCounts().setKnown();
         }
     }
 
@@ -126,7 +137,7 @@ final class CgroupOomCounters {
     private void startTickOfCause(OomCounter events) {
         events.startTick();
         if (!kills.isRising() && !isRemoved()) {
-            events.age();
+            events.ageLastRise();
         }
     }
 
@@ -143,8 +154,8 @@ final class CgroupOomCounters {
 
     /** A pod's new kills are assigned in the next tick. So a container that was just removed must stay until then. */
     private boolean mayOwnNewKillsOf(CgroupOomCounters above) {
-        boolean isJustRemoved = age == removedAtAge + 1;
-        return isJustRemoved && above.isPod() && above.kills.isRising();
+        boolean isFirstTickAfterRemoval = age == removedAtAge + 1;
+        return isFirstTickAfterRemoval && above.isPod() && above.kills.isRising();
     }
 
     /**
@@ -154,7 +165,7 @@ final class CgroupOomCounters {
     private boolean waitForQuietTick() {
         // In a pod, a new container may be killed before it is found. A slice need not wait for its own counters,
         // because a pod's first container starts long after the pod's cgroup was created.
-        boolean allQuiet = pod == null ? !kills.isStale() : isQuiet();
+        boolean allQuiet = isSlice() ? !kills.isStale() : isQuiet();
         for (int i = 0; i < children.size(); i++) {
             CgroupOomCounters child = children.get(i);
             if (child.isUnreadable()) {
@@ -170,10 +181,12 @@ final class CgroupOomCounters {
     /** True if this tick has shown that there are no new kills. */
     boolean isQuiet() {
         boolean isUpToDate = isRemoved() || !kills.isStale();
-        // A pod's saved state has its newest kills, but not their OOM events.
-        // Those events rise in the first tick after a restart.
-        boolean isCauseArriving = isInFirstTick() && firstRead.isEvaluated() && ooms.isRising();
-        return isUpToDate && !kills.isRising() && !groupKills.isRising() && !isCauseArriving;
+        return isUpToDate && !kills.isRising() && !groupKills.isRising() && !hasNewOomsSinceRestart();
+    }
+
+    /** A pod's saved state can have a kill without its OOM event. That event then arrives in the first tick after the restart. */
+    private boolean hasNewOomsSinceRestart() {
+        return isInFirstTick() && firstRead.isEvaluated() && ooms.isRising();
     }
 
     private boolean isUnreadable() {
@@ -202,7 +215,7 @@ final class CgroupOomCounters {
     }
 
     void markRemoved() {
-        limits.update(); // they may have been read after the last tick
+        limits.takeLastRead(); // they may have been read after the last tick
         state = State.REMOVED;
         removedAtAge = age;
     }

@@ -31,7 +31,7 @@ public final class OomCauseReader {
         this.ledger = ledger;
         this.reader = reader;
         nested = new NestedCgroups(directories, reader);
-        reader.onNewEvents(ledger::eventsChanged);
+        reader.onNewEvents(ledger::eventsChanged); // tells the ledger which counters the next tick must update
     }
 
     /** Expects that this tick has read memory.events already, parents before children. */
@@ -55,14 +55,21 @@ public final class OomCauseReader {
         if (counters.ooms.isRising()) {
             counters.localOoms.update(readLocalOoms(counters, now));
         }
-        counters.limits.update();
+        counters.limits.takeLastRead();
+        searchInnerLimit(counters, now);
+        readUnattributedMemory(counters, now);
+    }
 
+    /** A process in a container, such as Docker or systemd, may have created cgroups with their own limits. */
+    private void searchInnerLimit(CgroupOomCounters counters, long now) {
         ContainerState container = counters.owner.container();
-        // A process in the container, such as Docker or systemd, may have created cgroups with their own limits.
         if (container != null && InnerLimit.newOoms(counters) > 0) {
             counters.limits.inner.search(counters, nested.withOoms(container.processes(), now));
         }
-        // Files of earlier containers in a memory volume may have filled the pod's limit.
+    }
+
+    /** Files that earlier containers have left in a memory volume may have filled a pod's limit. */
+    private void readUnattributedMemory(CgroupOomCounters counters, long now) {
         if (counters.isPod() && UnattributedMemory.isNeeded(counters)) {
             readMemoryStats(counters, now);
             counters.limits.unattributedMemory.update(counters);

@@ -30,7 +30,7 @@ final class OomCounter {
     }
 
     /** Makes the last rise one tick older. After {@link #RECENT_TICKS}, its events are not recent any more. */
-    void age() {
+    void ageLastRise() {
         ticksSinceRise++;
     }
 

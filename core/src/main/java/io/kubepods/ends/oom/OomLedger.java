@@ -47,17 +47,9 @@ public final class OomLedger {
         scraped = new ScrapedOoms(source, totals::hasCgroup);
     }
 
-    /** Returns the counters that {@link OomCauseReader#tick} must update, parents first. */
+    /** Returns the counters that {@link OomCauseReader#tick} must update, parents first. On a calm node there are none. */
     List<CgroupOomCounters> beginTick() {
-        if (!hasStarted()) {
-            changes.markUnsaved();
-            if (saved != null) {
-                saved.addRemoved(cgroups);
-            }
-        }
-        if (cgroups.completedTicks() >= Downtime.TICKS_TO_RECORD) {
-            downtime = null;
-        }
+        continueAfterRestart();
         cgroups.beginTick();
         return cgroups.awake();
     }
@@ -97,6 +89,7 @@ public final class OomLedger {
     }
 
     private void tickContainer(CgroupOomCounters container, long now) {
+        // A kill is due one tick after it was read. If each OOM kills one process, there are no more kills to wait for.
         boolean hasDueKills = container.kills.due() > 0 || container.groupKills.due() > 0;
         if (hasDueKills && (container.canRecord() || IncidentCount.killsSingleProcesses(container))) {
             recordKills(container, now);
@@ -160,6 +153,19 @@ public final class OomLedger {
         }
         if (counters.kills.current() > 0) {
             changes.markUnsaved();
+        }
+    }
+
+    /** The first ticks also record the kills in cgroups that were removed while the agent was down. */
+    private void continueAfterRestart() {
+        if (!hasStarted()) {
+            changes.markUnsaved();
+            if (saved != null) {
+                saved.addRemoved(cgroups);
+            }
+        }
+        if (cgroups.completedTicks() >= Downtime.TICKS_TO_RECORD) {
+            downtime = null;
         }
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It waits until the API has named its pod and container, for at most 60 s. It can never move to another series later, because
  *       Prometheus would count it again there.
  *   <li>It is counted in the {@link DelayedCount} with these names.
- *   <li>That series shows it. A new series first stays at 0 for 70 s, so that Prometheus sees the increase.
+ *   <li>That series shows it. A new series first stays at 0 for 70 s and at least one scrape, so that Prometheus sees the increase.
  * </ol>
  */
 public final class ScrapedOoms {

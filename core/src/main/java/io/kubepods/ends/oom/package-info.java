@@ -25,7 +25,7 @@
  *   <li>Tick 102: the pod's counters have not risen again. They have 2 kills, 1 group kill and 1 OOM event that no child explains.
  *       {@link OomAttribution} adds these to api, the only removed container. {@link OomLedger} records them as one incident, and
  *       {@link OomLimit} finds its cause. The ledger then forgets api. The pod remembers that its 2 kills are explained.
- *   <li>Tick 172: {@link ScrapedOoms} has shown the new series at 0 for 70 s, and now lets it rise.
+ *   <li>Tick 172: {@link ScrapedOoms} has shown the new series at 0 for 70 s, and a scrape has seen it. Now it rises.
  * </ul>
  *
  * <p>Objects with state are only used by the thread that holds the sampler's lock.

@@ -12,8 +12,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Reads the files of cgroups into their samples. {@link #read(Cgroup, CgroupFile[], long)} skips a file that cannot have changed, by its
- * {@linkplain CgroupFile.RereadWhen rule}. A failed read throws nothing, and its errno has this meaning:
+ * Reads the files of cgroups into their samples.
+ *
+ * <p>A file's values are <i>fresh</i> after a read. They stay so until inotify reports a write, or until they <i>expire</i> with age.
+ * {@link #read(Cgroup, CgroupFile[], long)} skips a fresh file if its {@linkplain CgroupFile.RereadWhen rule} shows that it cannot have changed.
+ * It then <i>confirms</i> the values, which count as just read.
+ *
+ * <p>A failed read throws nothing, and its errno has this meaning:
  *
  * <ul>
  *   <li>ENOENT: the controller or the kernel feature is missing, or the cgroup was deleted. Not an error.
@@ -140,7 +145,7 @@ public final class CgroupReader {
         boolean isPsiOff = errno == Errno.EOPNOTSUPP && value instanceof Pressure;
         if (!isMissing && !isPsiOff) {
             value.clear();
-            value.markFailed();
+            value.markFailed(); // the values are unknown now, not absent
             readErrors.count(which.fileName(), Errno.name(errno), file(cgroup, which), now);
             return Outcome.UNREADABLE;
         }
@@ -171,7 +176,7 @@ public final class CgroupReader {
         return areThere;
     }
 
-    /** Reads files that are assumed to be unchanged only if they were never read, or have reached their longest age. */
+    /** Reads only the files that are not fresh, whatever their rule says. */
     public void readIfOld(Cgroup cgroup, CgroupFile[] which, long now) {
         for (CgroupFile file : which) {
             if (!cgroup.sample().value(file).isFresh()) {

@@ -17,9 +17,10 @@ import java.util.Set;
  * {@link Listener}. Listing an unchanged directory again allocates nothing.
  *
  * <p>In each tick, {@link #refresh} lists only the pods in which inotify has seen a change. Now and then, {@link #searchEverywhere} also looks
- * outside the kubepods trees. A {@link Walk} says which directories are listed.
+ * outside the kubepods trees. Each {@link Walk} lists more than the one before it: CHANGES, EVERYWHERE, SEARCH and RECHECK.
  *
- * <p>Usually the tree has every pod and container. {@link Overload} decides what to leave out if a node has too many.
+ * <p>Usually the tree has every pod and container. {@link Overload} decides what to leave out if a node has too many. On other nodes, it only
+ * passes each new subdirectory to {@link #add}.
  */
 public final class CgroupTree {
     /** The search outside the kubepods trees ends at this depth, which is deeper than any known layout. */
@@ -116,7 +117,10 @@ public final class CgroupTree {
     /** Lists a cgroup if necessary, and then visits its children. */
     private void visit(Cgroup cgroup, int depth, Walk walk, long now) {
         overload.recheckAbandoned(cgroup, walk);
-        boolean isUpToDate = !mustList(cgroup, walk) || list(cgroup, walk, now);
+        boolean isUpToDate = true;
+        if (mustList(cgroup, walk)) {
+            isUpToDate = list(cgroup, walk, now);
+        }
         if (cgroup.role() != Role.OUTSIDE && !cgroup.isListingCurrent()) {
             mustWalkAgain = true;
         }
@@ -166,7 +170,7 @@ public final class CgroupTree {
             return false; // keeps the known children, because none was seen to be deleted
         }
         removeUnlistedChildren(cgroup);
-        overload.addChildrenThatFit(cgroup, listing, walk);
+        overload.addChildrenThatFit(cgroup, listing, walk); // calls add()
         cgroup.listingSucceeded();
         return true;
     }

@@ -17,6 +17,8 @@ import java.util.Optional;
  * of text for it (10,000 open descriptors of a cpu.stat: Slab +47 MB). So the number of open files is limited by {@code RLIMIT_NOFILE} and
  * {@link #KEPT_AT_MOST}. Files that are read in every tick have priority. The others are opened for each read.
  *
+ * <p>A {@linkplain KernelDirectory#bound bound} directory stays open too, and its files are opened relative to it.
+ *
  * <p>Not thread-safe, because all reads share one buffer. Used by the thread that holds the sampler's lock.
  */
 public final class PosixFiles implements KernelFiles, KernelDirectories {
@@ -33,14 +35,21 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
 
     private static final int BUFFER = 64 * 1024;
 
+    // Offsets in struct linux_dirent64: u64 inode, s64 offset, u16 record length, u8 type, then the terminated name.
+    private static final int ENTRY_LENGTH = 16;
+    private static final int ENTRY_TYPE = 18;
+    private static final int ENTRY_NAME = 19;
+
     private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER).order(ByteOrder.nativeOrder());
     private long address = Pointer.nativeValue(Native.getDirectBufferPointer(buffer));
     private final byte[] entries = new byte[BUFFER];
     private final ByteBuffer entryFields = ByteBuffer.wrap(entries).order(ByteOrder.nativeOrder());
     private byte[] path = new byte[512];
-    private final int limit;
+
+    // Descriptors are those of files and directories together.
+    private final int descriptorsAtMost;
     private final int filesAtMost;
-    private int kept;
+    private int keptDescriptors;
     private int keptFiles;
 
     public PosixFiles() {
@@ -49,8 +58,8 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
 
     /** @param openFiles the highest number of files that this process may have open */
     PosixFiles(long openFiles) {
-        limit = (int) Math.max(0, Math.min(openFiles - RESERVED, Integer.MAX_VALUE));
-        filesAtMost = Math.min(limit / 2, KEPT_AT_MOST);
+        descriptorsAtMost = (int) Math.max(0, Math.min(openFiles - RESERVED, Integer.MAX_VALUE));
+        filesAtMost = Math.min(descriptorsAtMost / 2, KEPT_AT_MOST);
     }
 
     /** The soft limit of open files (RLIMIT_NOFILE). The JVM has raised it to the hard limit (-XX:+MaxFDLimit, the default). */
@@ -100,7 +109,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
 
     /** The number of directories that are open now. */
     public int keptDirectories() {
-        return kept - keptFiles;
+        return keptDescriptors - keptFiles;
     }
 
     @Override
@@ -112,7 +121,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
                 return descriptor;
             }
             file.descriptor = descriptor;
-            kept++;
+            keptDescriptors++;
             keptFiles++;
         }
         int length = pread(file, offset, into);
@@ -158,7 +167,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
         long count = -2;
         long length = 0;
         while (count <= max && (length = Libc.getdents64(descriptor, address, BUFFER)) > 0) {
-            for (int at = 0; at < length; at += buffer.getShort(at + 16) & 0xffff) {
+            for (int at = 0; at < length; at += buffer.getShort(at + ENTRY_LENGTH) & 0xffff) {
                 count++;
             }
         }
@@ -190,7 +199,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
         if (file.isKept()) {
             Libc.close(file.descriptor);
             file.descriptor = KernelDirectory.CLOSED;
-            kept--;
+            keptDescriptors--;
             keptFiles--;
         }
     }
@@ -199,17 +208,20 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
         if (directory.isKept()) {
             Libc.close(directory.descriptor);
             directory.descriptor = KernelDirectory.CLOSED;
-            kept--;
+            keptDescriptors--;
         }
     }
 
     /** True if this open file may stay open. */
     private boolean mayKeep(KernelFile file) {
         file.opened++;
+        int reservedForTicks = filesAtMost / 8;
         return switch (file.use) {
-            case EVERY_TICK -> kept <= limit && keptFiles <= filesAtMost;
+            case EVERY_TICK -> keptDescriptors <= descriptorsAtMost && keptFiles <= filesAtMost;
             case EVERY_SCRAPE ->
-                file.opened >= OPENED_BEFORE_KEPT && kept <= limit && keptFiles <= filesAtMost - filesAtMost / 8;
+                file.opened >= OPENED_BEFORE_KEPT
+                        && keptDescriptors <= descriptorsAtMost
+                        && keptFiles <= filesAtMost - reservedForTicks;
             case RARELY -> false;
             case IN_PIECES -> true;
         };
@@ -227,13 +239,13 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
 
     /** Opens a bound directory if there are descriptors left. Returns the negative errno if that fails. */
     private int bind(KernelDirectory directory) {
-        if (directory.isBound && !directory.isKept() && kept < limit) {
+        if (directory.isBound && !directory.isKept() && keptDescriptors < descriptorsAtMost) {
             int result = openAt(Libc.AT_FDCWD, directory.path);
             if (result < 0) {
                 return result;
             }
             directory.descriptor = result;
-            kept++;
+            keptDescriptors++;
         }
         return 0;
     }
@@ -266,11 +278,9 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
         return (int) length;
     }
 
-    /** Parses {@code struct linux_dirent64}: u64 inode, s64 offset, u16 record length, u8 type, then the terminated name. */
     private int listEntries(int descriptor, Subdirectory each) {
         final int typeDirectory = 4;
         final int typeUnknown = 0;
-        final int nameOffset = 19;
         while (true) {
             long length = Libc.getdents64(descriptor, address, BUFFER);
             if (length <= 0) {
@@ -278,8 +288,8 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
             }
             buffer.get(0, entries, 0, (int) length);
             for (int at = 0; at < length; ) {
-                int type = entries[at + 18];
-                int name = at + nameOffset;
+                int type = entries[at + ENTRY_TYPE];
+                int name = at + ENTRY_NAME;
                 if ((type == typeDirectory || type == typeUnknown) && !isDotOrDotDot(name)) {
                     int end = name;
                     while (entries[end] != 0) {
@@ -287,7 +297,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
                     }
                     each.found(entryFields.getLong(at), entries, name, end);
                 }
-                at += entryFields.getShort(at + 16) & 0xffff;
+                at += entryFields.getShort(at + ENTRY_LENGTH) & 0xffff;
             }
         }
     }

@@ -38,7 +38,7 @@ public final class InitProcess {
     final Recheck limitsCheck;
     final Recheck search;
     /** True if the last two reads of oom_score_adj gave the same value. */
-    boolean isSettled;
+    boolean isAdjustmentStable;
 
     long openFilesLimit = Value.ABSENT;
 

@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first process of a container in its cgroup, and reads its files.
+ * Reads the processes of a container. It finds the first one and reads its files. It also finds the highest <i>badness</i> among them, which is the
+ * score by which the OOM killer chooses its victim.
  *
  * <p>The first process has number 1 in its pid namespace. If the containers of the pod share a namespace, there is no such process. Then
  * it is the one whose parent is outside the container (the runtime's shim, or conmon); if there are several, the first in cgroup.procs.
@@ -56,9 +57,14 @@ public final class InitProcessReader {
     private final ProcessMemory memory = new ProcessMemory();
     private final SingleValue adjustment = new SingleValue();
     private final LabelledNumbers openFilesLimit = new LabelledNumbers(OPEN_FILES);
-    private boolean hidden;
-    private boolean isPart;
-    private int capped;
+
+    /** True if {@link #pids} lacks processes, because the container has too many cgroups. */
+    private boolean isPidListTruncated;
+
+    // Since beginSample().
+    private boolean areHidden;
+    private int cappedContainers;
+
     private long processCount = Value.ABSENT;
 
     public InitProcessReader(PosixFiles posix, ValueReader reader, KernelDirectories directories, Path procfs) {
@@ -85,7 +91,7 @@ public final class InitProcessReader {
             }
         }
         if (best == null) { // otherwise highestBadness() counts the container
-            capped += isPart || pids.size() > MAX_SEARCHED ? 1 : 0;
+            cappedContainers += isPidListTruncated || pids.size() > MAX_SEARCHED ? 1 : 0;
             return null;
         }
         KernelDirectory directory = KernelDirectory.bound(procfs.resolve(Integer.toString(best.pid)));
@@ -105,13 +111,14 @@ public final class InitProcessReader {
         if (process.isReplaced(posix) || ValueReader.isGone(reader.read(process.scoreFile, process.score, now))) {
             return false;
         }
-        // The kernel may compute the same score for two neighbouring adjustments.
-        if (!process.adjustmentCheck.isDue(Recheck.MINUTE, now) && process.isSettled && process.score.get() == before) {
+        // A new adjustment nearly always changes the score. The exceptions are found by a read in each minute.
+        boolean isDue = process.adjustmentCheck.isDue(Recheck.MINUTE, now);
+        if (!isDue && process.isAdjustmentStable && process.score.get() == before) {
             return true;
         }
         long known = process.oomScoreAdj();
         int result = reader.read(process.adjustmentFile, process.adjustment, now);
-        process.isSettled = known != Value.ABSENT && process.oomScoreAdj() == known;
+        process.isAdjustmentStable = known != Value.ABSENT && process.oomScoreAdj() == known;
         return !ValueReader.isGone(result);
     }
 
@@ -155,8 +162,8 @@ public final class InitProcessReader {
             return worst;
         }
         if (readPids(cgroup, now)) {
-            processCount = isPart ? Value.ABSENT : pids.size();
-            capped += isPart || pids.size() > MAX_COMPARED ? 1 : 0;
+            processCount = isPidListTruncated ? Value.ABSENT : pids.size();
+            cappedContainers += isPidListTruncated || pids.size() > MAX_COMPARED ? 1 : 0;
             for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {
                 if (pids.get(i) != init.pid()) {
                     worst = Math.max(worst, badness(pids.get(i), totalPages, now));
@@ -183,13 +190,13 @@ public final class InitProcessReader {
     /** True if the process is in the cgroup, and no other one. Then {@link #find} would find it again. */
     public boolean isAlone(InitProcess process, Cgroup cgroup, long now) {
         pids.clear();
-        return readPids(cgroup.directory(), now) && pids.size() == 1 && pids.get(0) == process.pid();
+        return appendPids(cgroup.directory(), now) && pids.size() == 1 && pids.get(0) == process.pid();
     }
 
     /** True if one of the cgroup's own processes has this oom_score_adj. */
     public boolean hasProcessWith(long oomScoreAdj, Cgroup cgroup, long now) {
         pids.clear();
-        readPids(cgroup.directory(), now);
+        appendPids(cgroup.directory(), now);
         for (int i = 0; i < Math.min(pids.size(), MAX_SEARCHED); i++) {
             reader.read(
                     new KernelFile(directory(pids.get(i)), InitProcess.OOM_SCORE_ADJ, KernelFile.Use.RARELY),
@@ -223,18 +230,18 @@ public final class InitProcessReader {
 
     /** True if a cgroup listed all its processes as 0, because this agent has its own pid namespace. */
     public boolean areHidden() {
-        return hidden;
+        return areHidden;
     }
 
     /** The number of containers with more processes or cgroups than were read, since {@link #beginSample}. */
     public int cappedContainers() {
-        return capped;
+        return cappedContainers;
     }
 
     /** Resets {@link #areHidden} and {@link #cappedContainers}. Call before all containers are read. */
     public void beginSample() {
-        hidden = false;
-        capped = 0;
+        areHidden = false;
+        cappedContainers = 0;
     }
 
     /** The result is valid until the next call of any method. */
@@ -246,18 +253,18 @@ public final class InitProcessReader {
     /** Reads the processes of the cgroup. If it has none (systemd in a container), reads those of its descendants. */
     private boolean readPids(Cgroup cgroup, long now) {
         pids.clear();
-        isPart = false;
-        if (!readPids(cgroup.directory(), now)) {
+        isPidListTruncated = false;
+        if (!appendPids(cgroup.directory(), now)) {
             return false;
         }
         if (pids.size() == 0 && !pids.isOutsideOurNamespace()) {
             List<KernelDirectory> below = below(cgroup.directory());
-            isPart = below.size() == MAX_CGROUPS;
+            isPidListTruncated = below.size() == MAX_CGROUPS;
             for (int i = 1; i < below.size() && pids.size() < MAX_SEARCHED; i++) {
-                readPids(below.get(i), now); // skips a cgroup that was deleted meanwhile
+                appendPids(below.get(i), now); // skips a cgroup that was deleted meanwhile
             }
         }
-        hidden |= pids.size() == 0 && pids.isOutsideOurNamespace();
+        areHidden |= pids.size() == 0 && pids.isOutsideOurNamespace();
         return true;
     }
 
@@ -276,7 +283,7 @@ public final class InitProcessReader {
         return found;
     }
 
-    private boolean readPids(KernelDirectory directory, long now) {
+    private boolean appendPids(KernelDirectory directory, long now) {
         KernelFile file = new KernelFile(directory, CGROUP_PROCS, KernelFile.Use.IN_PIECES);
         long offset = 0;
         int length;

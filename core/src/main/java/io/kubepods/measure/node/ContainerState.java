@@ -22,8 +22,6 @@ import io.kubepods.measure.limits.SharedMemory;
 import io.kubepods.measure.needs.UsageObserver;
 import io.kubepods.measure.needs.Waits;
 import io.kubepods.measure.throttling.ContainerCpu;
-import io.kubepods.measure.throttling.QuotaCounters;
-import io.kubepods.measure.throttling.StalledTime;
 import io.kubepods.measure.throttling.ThrottleWindow;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.runtime.RuntimeFacts;
@@ -33,14 +31,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One existing container: its cgroup, its first process and its name. A restarted container gets a new object.
+ *
+ * <p>It also holds what the readers have measured, in one object for each topic, such as {@link #throttling} and {@link #audit}.
  */
 public final class ContainerState extends ContainerCgroups implements AuditedContainer, LimitedContainer {
 
     private final PodState pod;
     private final String id;
     private final ContainerCpu cpu;
-    private final QuotaCounters quota = new QuotaCounters();
-    private final StalledTime stalled = new StalledTime();
+    private final ContainerThrottling throttling = new ContainerThrottling(this);
     private final MinorFaults minorFaults = new MinorFaults();
     private final RuntimeState runtime = new RuntimeState();
     private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
@@ -144,7 +143,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return processCount;
     }
 
-    /** The highest OOM badness of its processes. */
+    /** The highest of its processes' scores by which the OOM killer chooses a victim. */
     long badness() {
         return badness;
     }
@@ -175,23 +174,16 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return !Objects.equals(container, before);
     }
 
-    /** The throttling counters of cpu.stat, from the level that has the quota. They continue if the quota moves to the other level. */
-    public long throttling(CpuStat key) {
-        return quota.get(key);
+    public ContainerThrottling throttling() {
+        return throttling;
     }
 
-    /**
-     * Time in which the container wanted to run but its own quota or an ancestor's prevented it, in microseconds, summed over CPUs.
-     * From cpu.stat.local; before Linux 6.6 an estimate.
-     *
-     * @return {@link Value#ABSENT} if neither the container nor an ancestor has a quota, or if no counter is available
-     */
-    public long stalledMicros() {
-        boolean isCounted = stalled.isReported() || cpuMax().hasQuota() || pod.throttledMicros() != Value.ABSENT;
-        return isCounted && !Double.isNaN(effectiveCpuLimit()) ? stalled.exportedMicros() : Value.ABSENT;
+    /** Throttling by its own quota in the last minute, and the wait that its own and its pod's quota caused. */
+    public ThrottleWindow throttleWindow() {
+        return cpu.window();
     }
 
-    /** Compares its cgroup files (both levels) and its first process with the spec. */
+    /** Compares its cgroup files (with crun, of both its cgroups) and its first process with the spec. */
     @Override
     public Audit audit() {
         return audit;
@@ -206,33 +198,8 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         oomRank = rank;
     }
 
-    /** Throttling by its own quota in the last minute, and the wait that its own and its pod's quota caused. */
-    public ThrottleWindow throttle() {
-        return cpu.window();
-    }
-
     public ContainerCpu cpu() {
         return cpu;
-    }
-
-    /**
-     * The share of the last minute's periods in which the pod's CPU limit held this container back: 0 if it hardly waited, NaN if the
-     * pod's limit is not {@linkplain PodState#isCpuLimitShared shared} or had too few periods.
-     */
-    public double podThrottleRatio() {
-        return ifHeldByPod(pod.throttle().ratio());
-    }
-
-    /** The same for the worst tick of the minute. */
-    public double podThrottleWorst() {
-        return ifHeldByPod(pod.throttle().worst());
-    }
-
-    private double ifHeldByPod(double share) {
-        if (!pod.isCpuLimitShared() || Double.isNaN(share)) {
-            return Double.NaN;
-        }
-        return throttle().hasWaited() ? share : 0;
     }
 
     /** The share of the last minute in which it waited for CPUs that others used; NaN if unknown. */
@@ -252,6 +219,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
                 cgroup.sample().memoryStat(MemoryStat.PGFAULT), cgroup.sample().memoryStat(MemoryStat.PGMAJFAULT));
     }
 
+    /** What has held it back in the last minutes, such as waits for memory. */
     public Waits waits() {
         return waits;
     }
@@ -280,7 +248,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return cpu.history();
     }
 
-    /** Null before its memory was read, and for a sandbox. */
+    /** The lowest values of its memory over time, which show a leak. Null before its memory was read, and for a sandbox. */
     public @Nullable FloorHistory floor() {
         return floor;
     }
@@ -315,43 +283,6 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
             observer = new UsageObserver();
         }
         return observer;
-    }
-
-    /** The CPU limit that throttles the container in more than 1 % of the periods, or keeps delaying it; 0 if none does. */
-    public double throttledAt() {
-        boolean isOften = isThrottled() || podThrottleRatio() > UsageObserver.MAX_THROTTLED;
-        return isOften && !cpu.isOnlyCatchingUp() ? effectiveCpuLimit() : 0;
-    }
-
-    private boolean isThrottled() {
-        return throttle().ratio() > UsageObserver.MAX_THROTTLED
-                || cpu.limitDelays().burstCores() > 0;
-    }
-
-    /** True if the pod's CPU limit throttles the container. The kubelet gives a container without a limit the pod's quota. */
-    public boolean isHeldByPod() {
-        boolean hasOwnLimit = pod.spec().container(name()).resources().limits().hasCpu();
-        return podThrottleRatio() > UsageObserver.MAX_THROTTLED
-                || cpu.limitDelays().burstCoresOfPod() > 0
-                || (!hasOwnLimit && isThrottled());
-    }
-
-    /** Updates the throttling counters and the stalled time from the files read last. */
-    public void updateThrottling() {
-        if (!isPartlyUnreadable(CgroupFile.CPU_MAX)) { // otherwise the level with the quota is unknown
-            quota.read(cpuLevel());
-        }
-        stalled.read(cgroup, inner(), pod.cgroup(), pod.throttledMicros());
-    }
-
-    /** Does the same without cpu.stat.local. Call it only if no other quota than that of its one cgroup can throttle it. */
-    public void updateThrottlingOfSingleQuota() {
-        quota.read(cgroup);
-        stalled.readOwn(cgroup);
-    }
-
-    public StalledTime stalled() {
-        return stalled;
     }
 
     @Override

@@ -153,7 +153,11 @@ public record Measurements(
         Long watched = container.floor() == null ? null : container.floor().seconds();
         Memory memory =
                 memory(container, sample, Reclaim.lately(container), container.trend(), container.forecast(), watched);
-        Cpu cpu = cpu(container, container.throttle().ratio(), container.podThrottleRatio(), true);
+        Cpu cpu = cpu(
+                container,
+                container.throttleWindow().ratio(),
+                container.throttling().ratioByPod(),
+                true);
         Long threads = Known.amount(sample.single(CgroupFile.PIDS_CURRENT));
         Long threadLimit = Known.amount(container.limit(CgroupFile.PIDS_MAX));
         return new Measurements(
@@ -169,12 +173,13 @@ public record Measurements(
     /** Leaves out the amounts of memory, because the last sample may be minutes old. */
     public static Measurements beforeEnd(ContainerState container, long now) {
         long since = now - BEFORE_END_NANOS;
-        double byPod =
-                container.podThrottleRatio() > 0 ? container.pod().throttle().ratioSince(since) : Double.NaN;
+        double byPod = container.throttling().ratioByPod() > 0
+                ? container.pod().throttleWindow().ratioSince(since)
+                : Double.NaN;
         Trend trend = container.floor() == null ? null : container.floor().trendBeforeEnd();
         return new Measurements(
                 container.name(),
-                cpu(container, container.throttle().ratioSince(since), byPod, false),
+                cpu(container, container.throttleWindow().ratioSince(since), byPod, false),
                 memory(container, new CgroupSample(), null, trend, null, null),
                 waiting(container, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 null,
@@ -212,12 +217,16 @@ public record Measurements(
     private static Cpu cpu(ContainerState container, double byOwnQuota, double byPodsQuota, boolean isRunning) {
         Delay ownDelay = isRunning ? container.cpu().limitDelays().own() : null;
         Delay podsDelay = isRunning ? container.cpu().limitDelays().byPod() : null;
-        Throttling own =
-                throttling(container.cpuMax(), byOwnQuota, container.throttle().worst(), ownDelay);
+        Throttling own = throttling(
+                container.cpuMax(), byOwnQuota, container.throttleWindow().worst(), ownDelay);
         Cgroup podCgroup = container.pod().cgroup();
         Throttling pods = podCgroup == null || !container.pod().isCpuLimitShared()
                 ? null
-                : throttling(podCgroup.sample().cpuMax(), byPodsQuota, container.podThrottleWorst(), podsDelay);
+                : throttling(
+                        podCgroup.sample().cpuMax(),
+                        byPodsQuota,
+                        container.throttling().worstRatioByPod(),
+                        podsDelay);
         PodSpec spec = container.pod().spec();
         // The kubelet gives a container without a limit the pod's quota.
         if (spec.podLevel().limits().hasCpu()
@@ -230,7 +239,7 @@ public record Measurements(
                 Known.number(Double.isNaN(cores) ? container.history().coresNow() : cores),
                 own,
                 pods,
-                container.throttle().throttledMicros() / 1e6,
+                container.throttleWindow().throttledMicros() / 1e6,
                 container.cpu().burstsOfHour(),
                 Known.number(container.contention()),
                 isRunning ? container.cpu().contentionDelay().delay() : null,

@@ -153,7 +153,7 @@ public final class NodeModel {
      * @param source also has pods without a cgroup
      * @param now {@link System#nanoTime()}
      */
-    public void settlePods(PodSource source, long now) {
+    public void rankAndAuditPods(PodSource source, long now) {
         podsProblem = source.problem();
         podsCurrentAt = source.isOutdated() && podsCurrentAt != 0 ? podsCurrentAt : now;
         podsAgeNanos = now - podsCurrentAt;

@@ -268,7 +268,7 @@ public final class PodState implements AuditedPod {
         return audit;
     }
 
-    public ThrottleWindow throttle() {
+    public ThrottleWindow throttleWindow() {
         return cpu.window();
     }
 

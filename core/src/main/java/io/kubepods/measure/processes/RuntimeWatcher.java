@@ -226,7 +226,8 @@ public final class RuntimeWatcher {
         double cores = each.coresSinceLastCall(now);
         boolean mayBeOneThread = cores >= 0.8 && cores < 1.5 && container.effectiveCpuLimit() >= 1.5;
         boolean isBusyJvm = each.runtime == AdaptiveRuntime.JVM
-                && (cores >= ThreadUse.MIN_CORES || (cores >= 0 && container.throttledAt() > 0));
+                && (cores >= ThreadUse.MIN_CORES
+                        || (cores >= 0 && container.throttling().limitThatThrottles() > 0));
         if (!mayBeOneThread && !isBusyJvm) {
             each.threads = null;
         } else if (each.threads == null || (mayBeOneThread && !each.threads.readsAll)) {

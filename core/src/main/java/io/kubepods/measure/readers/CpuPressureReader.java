@@ -113,7 +113,7 @@ final class CpuPressureReader {
         long full = sample.pressure(CgroupFile.CPU_PRESSURE).fullMicros();
         if (track.isIntervalOver(now)) {
             track.startInterval(now);
-            long throttled = Math.max(0, container.stalled().micros());
+            long throttled = Math.max(0, container.throttling().stalled().micros());
             waits.contention().add(now, full, throttled, container.usageMicros());
         }
         long weight = container.cgroup().sample().single(CgroupFile.CPU_WEIGHT); // scrapes read it

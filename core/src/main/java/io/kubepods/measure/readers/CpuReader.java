@@ -32,18 +32,15 @@ final class CpuReader {
         this.tick = tick;
     }
 
-    /**
-     * Reads the container, unless it was already read in this tick. If its pod has a quota, {@link PodCpuReader} has already called
-     * {@link #readAfterPod}.
-     */
+    /** Reads the container, unless this tick has read it already. {@link PodCpuReader} comes first, and reads those of pods with a quota. */
     void read() {
-        read(false);
+        read(/* hasPodQuota= */ false);
     }
 
     /** Reads the container right after its pod, whose quota may have throttled it. */
     void readAfterPod() {
         PodState pod = container.pod();
-        read(pod.hasQuota() || !pod.throttle().isEmpty());
+        read(pod.hasQuota() || !pod.throttleWindow().isEmpty());
     }
 
     private void read(boolean hasPodQuota) {
@@ -52,16 +49,17 @@ final class CpuReader {
         }
         long throttledBefore = throttleCount();
         reader.read(container, STAT, tick.now());
-        long periods = container.throttling(CpuStat.NR_PERIODS);
-        if (CpuLimitReads.isDue(container.cgroup(), container.throttle(), periods, reads)) {
+        long periods = container.throttling().counter(CpuStat.NR_PERIODS);
+        if (CpuLimitReads.isDue(container.cgroup(), container.throttleWindow(), periods, reads)) {
             reader.readAnew(container, CpuLimitReads.FILES, tick.now());
         }
+        // Up to three quotas apply: the pod's, the container's, and that of the inner cgroup that crun creates in it.
         boolean mayHaveSeveralQuotas = isNew() || hasPodQuota || container.inner() != null;
         if (mayHaveSeveralQuotas) {
             readLocalStat(throttledBefore);
-            container.updateThrottling();
+            container.throttling().updateFromAllQuotas();
         } else {
-            container.updateThrottlingOfSingleQuota();
+            container.throttling().updateFromOwnQuota();
         }
         account();
         observeNeeds();
@@ -74,7 +72,7 @@ final class CpuReader {
     private void readLocalStat(long throttledBefore) {
         if (isNew()
                 || throttleCount() != throttledBefore
-                || container.pod().throttle().wasJustThrottled()) {
+                || container.pod().throttleWindow().wasJustThrottled()) {
             reader.read(container, STAT_LOCAL, tick.now());
         }
     }
@@ -82,12 +80,12 @@ final class CpuReader {
     private void account() {
         counters.set(
                 container.usageMicros(),
-                container.throttling(CpuStat.NR_PERIODS),
-                container.throttling(CpuStat.NR_THROTTLED),
-                container.stalled().byOwnAndPodMicros());
+                container.throttling().counter(CpuStat.NR_PERIODS),
+                container.throttling().counter(CpuStat.NR_THROTTLED),
+                container.throttling().stalled().byOwnAndPodMicros());
         boolean sharesPodLimit = container.pod().isCpuLimitShared();
         container.cpu().add(tick.previous(), tick.now(), counters, container.cpuMax(), sharesPodLimit);
-        tick.addThrottled(container.throttle().newMicros());
+        tick.addThrottled(container.throttleWindow().newMicros());
     }
 
     /** Passes the usage to the recommendations. */
@@ -99,7 +97,10 @@ final class CpuReader {
         if (reads == 0 && container.cgroup().isSeenFromBirth()) {
             observer.cpu().started(tick.previous());
         }
-        observer.poll(tick.now(), container.usageMicros(), container.stalled().micros());
+        observer.poll(
+                tick.now(),
+                container.usageMicros(),
+                container.throttling().stalled().micros());
         if (observer.cpu().isContentionDue()) {
             // A higher request does not help against steal time.
             double waiting = container.contention();
@@ -122,7 +123,7 @@ final class CpuReader {
         Cgroup inner = container.inner();
         return isNew()
                 || CpuLimitReads.mayHaveQuota(reader, container.cgroup(), tick.now())
-                || container.throttle().isActive(container.throttling(CpuStat.NR_PERIODS))
+                || container.throttleWindow().isActive(container.throttling().counter(CpuStat.NR_PERIODS))
                 || tick.isSlow()
                 || (inner != null && CpuLimitReads.hasQuota(reader, inner, tick.now()));
     }

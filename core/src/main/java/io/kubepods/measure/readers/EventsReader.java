@@ -27,7 +27,7 @@ final class EventsReader {
     /** The same pods, for lookups. A loop over this set would allocate. */
     private final Set<PodState> unsettledSet = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private boolean mustCheckAll;
+    private boolean mustReadAll;
 
     EventsReader(NodeModel model, CgroupReader reader) {
         this.model = model;
@@ -36,8 +36,8 @@ final class EventsReader {
 
     void tick(long now) {
         boolean hasRisen = readSlices(now);
-        if (hasRisen || mustCheckAll) {
-            mustCheckAll = false;
+        if (hasRisen || mustReadAll) {
+            mustReadAll = false;
             for (int i = 0; i < model.pods().size(); i++) {
                 check(model.pods().get(i));
             }
@@ -86,7 +86,7 @@ final class EventsReader {
     }
 
     /** Makes the next tick read all pods. A scrape needs this, because its read of the slices may hide a rise from that tick. */
-    void checkAll() {
-        mustCheckAll = true;
+    void readAllInNextTick() {
+        mustReadAll = true;
     }
 }

@@ -113,7 +113,7 @@ final class ExtraReader {
         reader.read(model.shownSystemCgroups(), files, now);
         for (ContainerState sandbox : model.shownSandboxes()) {
             reader.read(sandbox, files, now);
-            sandbox.updateThrottling();
+            sandbox.throttling().updateFromAllQuotas();
         }
     }
 

@@ -31,7 +31,7 @@ final class PodCpuReader {
             return;
         }
         reader.read(cgroup, STAT, tick.now());
-        if (CpuLimitReads.isDue(cgroup, pod.throttle(), periods(cgroup), reads)) {
+        if (CpuLimitReads.isDue(cgroup, pod.throttleWindow(), periods(cgroup), reads)) {
             reader.readAnew(cgroup, CpuLimitReads.FILES, tick.now());
         }
         pod.cpu().add(tick.previous(), tick.now(), cgroup);
@@ -54,7 +54,7 @@ final class PodCpuReader {
         return cgroup == null
                 || reads < CpuLimitReads.TICKS_AS_NEW
                 || CpuLimitReads.mayHaveQuota(reader, cgroup, tick.now())
-                || pod.throttle().isActive(periods(cgroup))
+                || pod.throttleWindow().isActive(periods(cgroup))
                 || tick.isSlow();
     }
 

@@ -18,7 +18,7 @@ import java.util.Set;
 
 /** Reads the files that a scrape or report shows, such as memory.current and memory.stat for the working set. */
 public final class ScrapeReader {
-    /** The files that are missing in these lists are {@linkplain Extra read on demand}. */
+    /** Pods and containers get most files, among them memory.current and memory.stat. The others are {@linkplain Extra read on demand}. */
     private static final CgroupFile[] POD_FILES = allExcept(
             CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_SWAP_CURRENT);
 
@@ -67,7 +67,7 @@ public final class ScrapeReader {
     private final Set<ContainerState> readAsSandbox = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** The extras that were read since {@link #readAll}. */
-    private final Set<Extra> readExtras = EnumSet.noneOf(Extra.class);
+    private final Set<Extra> doneExtras = EnumSet.noneOf(Extra.class);
 
     private boolean hasNewCgroup = true;
 
@@ -107,8 +107,8 @@ public final class ScrapeReader {
     public boolean readAll(long time) {
         now = time;
         hasNewCgroup = false;
-        readExtras.clear();
-        events.checkAll();
+        doneExtras.clear();
+        events.readAllInNextTick();
         processes.beginSample();
         machine.read(now);
         readSlices();
@@ -159,13 +159,14 @@ public final class ScrapeReader {
         if (container.cgroup().isOutsidePod()) {
             readLimitsAbove(container.cgroup());
         }
-        if (!processes.read(container, now)) { // it has only a pause process
+        boolean hasOnlyPauseProcess = !processes.read(container, now);
+        if (hasOnlyPauseProcess) {
             return exists;
         }
         if (container.inner() != null) {
             exists &= reader.read(container.processes(), CONTAINER_FILES, now);
         }
-        container.updateThrottling();
+        container.throttling().updateFromAllQuotas();
         if (container.hasOtherRole()) {
             model.invalidateNames(container.pod());
         }
@@ -191,8 +192,8 @@ public final class ScrapeReader {
             ContainerState container = containers.get(i);
             if (!container.isSandbox() && readAsSandbox.remove(container)) {
                 reader.read(container.cgroup(), CONTAINER_FILES, now);
-                container.updateThrottling();
-                readExtras.clear();
+                container.throttling().updateFromAllQuotas();
+                doneExtras.clear();
             }
         }
     }
@@ -200,7 +201,7 @@ public final class ScrapeReader {
     /** Reads the extras that were not read since {@link #readAll}. */
     public void readExtras(Set<Extra> wanted, long currentTime) {
         for (Extra extra : Extra.values()) {
-            if (wanted.contains(extra) && readExtras.add(extra)) {
+            if (wanted.contains(extra) && doneExtras.add(extra)) {
                 read(extra, currentTime);
             }
         }
@@ -215,7 +216,7 @@ public final class ScrapeReader {
             case USAGE_OF_OTHER_CGROUPS -> extras.usageOfOthers(now);
             case ALL_OF_OTHER_CGROUPS -> {
                 extras.allOfOthers(now);
-                events.checkAll();
+                events.readAllInNextTick();
             }
             case DISKS -> {
                 model.setDiskNames(machine.readDiskNames(now));

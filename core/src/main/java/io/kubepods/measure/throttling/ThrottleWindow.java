@@ -12,7 +12,7 @@ import java.time.Duration;
  * if a counter has fallen (the controller was switched off and on, or 2^31 periods have passed), or if the ticks are further apart
  * than the window is long.
  *
- * <p>The ratio needs only the periods. The average wait also needs {@link Stops}.
+ * <p>The ratio needs only the periods. The average wait also needs {@link Stops}: the throttled periods whose time the kernel has added.
  *
  * <p>Stores no ticks until the first period is counted.
  *

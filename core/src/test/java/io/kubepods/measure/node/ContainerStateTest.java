@@ -60,7 +60,7 @@ class ContainerStateTest extends NodeScenario {
         write(INNER, "cpu.max.burst", "22");
         ContainerState container = node.only();
         assertEquals(quota, container.cpuMax().quotaMicros());
-        assertEquals(throttled.equals("outer") ? 11 : 22, container.throttling(CpuStat.NR_THROTTLED));
+        assertEquals(throttled.equals("outer") ? 11 : 22, container.throttling().counter(CpuStat.NR_THROTTLED));
         assertEquals(throttled.equals("outer") ? 11 : 22, container.cpuBurst());
     }
 
@@ -120,7 +120,7 @@ class ContainerStateTest extends NodeScenario {
         write(OUTER, "memory.events.local", "oom 3");
         ContainerState container = node.only();
         assertEquals(0.5, container.cpuMax().cores());
-        assertEquals(11, container.throttling(CpuStat.NR_THROTTLED));
+        assertEquals(11, container.throttling().counter(CpuStat.NR_THROTTLED));
         assertEquals(12, container.cpuBurst());
         assertEquals(4_096, container.limit(CgroupFile.MEMORY_MAX));
         assertEquals(79, container.cgroup().sample().single(CgroupFile.CPU_WEIGHT));
@@ -144,7 +144,7 @@ class ContainerStateTest extends NodeScenario {
         write(OUTER, "cpu.stat", own == null ? "usage_usec 1" : "throttled_usec " + own);
         write(POD, "cpu.max", "90000 100000");
         write(POD, "cpu.stat", pod == null ? "usage_usec 1" : "throttled_usec " + pod);
-        assertEquals(stalled, node.only().stalledMicros());
+        assertEquals(stalled, node.only().throttling().stalledMicros());
     }
 
     @ParameterizedTest
@@ -159,17 +159,17 @@ class ContainerStateTest extends NodeScenario {
         write(POD, "cpu.max", podQuota + " 100000");
         write(OUTER, "cpu.stat", "throttled_usec 7");
         write(POD, "cpu.stat", "throttled_usec 7");
-        assertEquals(0, node.only().stalledMicros());
+        assertEquals(0, node.only().throttling().stalledMicros());
         write(OUTER, "cpu.stat", "throttled_usec " + (7 + own));
         write(POD, "cpu.stat", "throttled_usec " + (7 + pod));
-        assertEquals(stalled, node.only().stalledMicros());
+        assertEquals(stalled, node.only().throttling().stalledMicros());
     }
 
     @Test
     void withoutAnyQuotaNothingStalls() {
         write(OUTER, "cpu.max", "max 100000");
         write(OUTER, "cpu.stat.local", "throttled_usec 0");
-        assertEquals(Value.ABSENT, node.only().stalledMicros());
+        assertEquals(Value.ABSENT, node.only().throttling().stalledMicros());
     }
 
     @Test
@@ -180,7 +180,7 @@ class ContainerStateTest extends NodeScenario {
         write(OUTER, "cpu.stat", "throttled_usec 0");
         assertEquals(0.5, node.only().effectiveCpuLimit());
         write(POD, "cpu.stat", "throttled_usec 17");
-        assertEquals(9, node.only().stalledMicros());
+        assertEquals(9, node.only().throttling().stalledMicros());
     }
 
     @Test
@@ -190,6 +190,6 @@ class ContainerStateTest extends NodeScenario {
         write(INNER, "cpu.max", "50000 100000");
         write(OUTER, "cpu.stat.local", "throttled_usec 3");
         write(INNER, "cpu.stat.local", "throttled_usec 4");
-        assertEquals(4, node.only().stalledMicros());
+        assertEquals(4, node.only().throttling().stalledMicros());
     }
 }

@@ -49,6 +49,7 @@ class StalledTimeTest extends NodeScenario {
     /** The value in a scrape. */
     private long stalled(String container) {
         return Objects.requireNonNull(node.shown().get("shop/shop-0/" + container))
+                .throttling()
                 .stalledMicros();
     }
 

@@ -254,8 +254,8 @@ public final class NodeReporter {
         return new Cpu(
                 Known.number(container.history().coresNow()),
                 Known.number(container.effectiveCpuLimit()),
-                Known.number(container.throttle().ratio()),
-                Known.number(container.throttle().worst()),
+                Known.number(container.throttleWindow().ratio()),
+                Known.number(container.throttleWindow().worst()),
                 Collections.unmodifiableList(spans),
                 Known.number(container.contention()),
                 Known.number(Delay.roundUp(container.cpu().delaySeconds())),
@@ -284,8 +284,8 @@ public final class NodeReporter {
         }
         CgroupSample pod = cgroup.sample();
         return new PodLimits(
-                Known.number(container.podThrottleRatio()),
-                Known.number(container.podThrottleWorst()),
+                Known.number(container.throttling().ratioByPod()),
+                Known.number(container.throttling().worstRatioByPod()),
                 Known.number(LimitUse.share(pod.workingSet(), pod.single(CgroupFile.MEMORY_MAX))),
                 Known.number(LimitUse.share(pod.single(CgroupFile.PIDS_CURRENT), pod.single(CgroupFile.PIDS_MAX))));
     }

@@ -1,0 +1,104 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.needs.UsageObserver;
+import io.kubepods.measure.throttling.QuotaCounters;
+import io.kubepods.measure.throttling.StalledTime;
+
+/** How a container is throttled, by its own CPU limit or by its pod's. */
+public final class ContainerThrottling {
+    private final ContainerState container;
+    private final QuotaCounters counters = new QuotaCounters();
+    private final StalledTime stalled = new StalledTime();
+
+    ContainerThrottling(ContainerState container) {
+        this.container = container;
+    }
+
+    /** Updates the counters and the stalled time from the files that were read last. */
+    public void updateFromAllQuotas() {
+        if (!container.isPartlyUnreadable(CgroupFile.CPU_MAX)) { // otherwise the cgroup with the quota is unknown
+            counters.read(container.cpuLevel());
+        }
+        PodState pod = container.pod();
+        stalled.read(container.cgroup(), container.inner(), pod.cgroup(), pod.throttledMicros());
+    }
+
+    /** Does the same without cpu.stat.local. Only for a container with one cgroup, which no other quota can throttle. */
+    public void updateFromOwnQuota() {
+        counters.read(container.cgroup());
+        stalled.readOwn(container.cgroup());
+    }
+
+    /**
+     * Returns a throttling counter of cpu.stat. With crun, a container has two cgroups. The counter is from the one that has the quota, and
+     * continues if the quota moves to the other.
+     */
+    public long counter(CpuStat key) {
+        return counters.get(key);
+    }
+
+    public StalledTime stalled() {
+        return stalled;
+    }
+
+    /**
+     * Time in which the container wanted to run but its own quota or an ancestor's prevented it, in microseconds, summed over CPUs.
+     * From cpu.stat.local; before Linux 6.6 an estimate.
+     *
+     * @return {@link Value#ABSENT} if neither the container nor an ancestor has a quota, or if no counter is available
+     */
+    public long stalledMicros() {
+        boolean isCounted = stalled.isReported()
+                || container.cpuMax().hasQuota()
+                || container.pod().throttledMicros() != Value.ABSENT;
+        return isCounted && !Double.isNaN(container.effectiveCpuLimit()) ? stalled.exportedMicros() : Value.ABSENT;
+    }
+
+    /**
+     * The share of the last minute's periods in which the pod's CPU limit held this container back: 0 if it hardly waited, NaN if the
+     * pod's limit is not {@linkplain PodState#isCpuLimitShared shared} or had too few periods.
+     */
+    public double ratioByPod() {
+        return ifHeldByPod(container.pod().throttleWindow().ratio());
+    }
+
+    /** The same for the worst tick of the minute. */
+    public double worstRatioByPod() {
+        return ifHeldByPod(container.pod().throttleWindow().worst());
+    }
+
+    private double ifHeldByPod(double share) {
+        if (!container.pod().isCpuLimitShared() || Double.isNaN(share)) {
+            return Double.NaN;
+        }
+        return container.throttleWindow().hasWaited() ? share : 0;
+    }
+
+    /** The CPU limit, in cores, that throttles the container in more than 1 % of the periods, or keeps delaying it; 0 if none does. */
+    public double limitThatThrottles() {
+        boolean isOften = isThrottledByOwnQuota() || ratioByPod() > UsageObserver.MAX_THROTTLED;
+        return isOften && !container.cpu().isOnlyCatchingUp() ? container.effectiveCpuLimit() : 0;
+    }
+
+    /** True if the pod's CPU limit throttles the container. The kubelet gives a container without a limit the pod's quota. */
+    public boolean isHeldByPod() {
+        boolean hasOwnLimit = container
+                .pod()
+                .spec()
+                .container(container.name())
+                .resources()
+                .limits()
+                .hasCpu();
+        return ratioByPod() > UsageObserver.MAX_THROTTLED
+                || container.cpu().limitDelays().burstCoresOfPod() > 0
+                || (!hasOwnLimit && isThrottledByOwnQuota());
+    }
+
+    private boolean isThrottledByOwnQuota() {
+        return container.throttleWindow().ratio() > UsageObserver.MAX_THROTTLED
+                || container.cpu().limitDelays().burstCores() > 0;
+    }
+}
