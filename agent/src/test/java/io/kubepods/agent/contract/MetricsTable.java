@@ -18,6 +18,7 @@ final class MetricsTable {
                 families.collect(Collectors.groupingBy(MetricsTable::meaning, LinkedHashMap::new, Collectors.toList()));
         StringBuilder table = new StringBuilder("| name | type | what |\n| --- | --- | --- |\n");
         String labelsAbove = "";
+        String helpAbove = "";
         for (List<Family<?>> row : rows.values()) {
             Family<?> first = row.get(0);
             String labels = labels(first);
@@ -25,13 +26,26 @@ final class MetricsTable {
                     .formatted(
                             row.stream().map(each -> "`" + each.name() + "`").collect(Collectors.joining(", ")),
                             first.type().name().toLowerCase(Locale.ROOT),
-                            first.help(),
+                            withoutRepeatedEnd(first.help(), helpAbove),
                             labels.isEmpty()
                                     ? ""
                                     : " Labels: " + (labels.equals(labelsAbove) ? "as above" : labels) + "."));
             labelsAbove = labels;
+            helpAbove = first.help();
         }
         return table.toString();
+    }
+
+    private static String withoutRepeatedEnd(String help, String above) {
+        String rest = afterFirstSentence(help);
+        return !rest.isEmpty() && rest.equals(afterFirstSentence(above))
+                ? help.replace(rest, "Otherwise as above.")
+                : help;
+    }
+
+    private static String afterFirstSentence(String help) {
+        int end = help.indexOf(". ");
+        return end < 0 ? "" : help.substring(end + 2);
     }
 
     /** The text above the table says how the OOM counts differ. */

@@ -22,12 +22,8 @@ class ProblemsPageTest {
 
             <!-- Generated from the checks by ProblemsPageTest. -->
 
-            `kubectl kubepods explain` reports all of these problems. The agent itself reports only the first two groups of the table.
+            `kubectl kubepods explain` reports all of these problems. The agent itself reports all but [the last group](#what-only-the-plugin-finds).
             The ids are stable; the sentences may change.
-
-            | group | problems |
-            | --- | --- |
-            %s
 
             - Answers list the worst problem first. `kubectl kubepods top` shows its severity in the column `trouble`.
             - If one problem causes another, only the cause is listed. Its evidence names the effect.
@@ -91,22 +87,9 @@ class ProblemsPageTest {
                 "What is wrong now",
                 kinds.stream().filter(kind -> kind.scope() != Check.Scope.END).toList());
         groups.put("What only the plugin finds", PluginCatalogue.KINDS);
-        StringBuilder index = new StringBuilder();
         StringBuilder sections = new StringBuilder();
-        groups.forEach((title, group) -> {
-            index.append("| " + title + " | " + links(group) + " |\n");
-            sections.append(section(title, group.stream()));
-        });
-        GoldenFile.check(
-                Repository.path("core/PROBLEMS.md"),
-                HEAD.formatted(index.toString().strip()) + sections);
-    }
-
-    private static String links(List<Check.Kind> kinds) {
-        return kinds.stream()
-                .map(kind -> "[`%1$s`](#%1$s)".formatted(kind.id()))
-                .sorted()
-                .collect(Collectors.joining(", "));
+        groups.forEach((title, group) -> sections.append(section(title, group.stream())));
+        GoldenFile.check(Repository.path("core/PROBLEMS.md"), HEAD + sections);
     }
 
     private static String section(String title, Stream<Check.Kind> kinds) {
