@@ -64,6 +64,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All checks of the agent. */
 public final class Catalogue {
+    /** The order matters for terminations: the first check that matches explains one. */
     public static final List<Check> CHECKS = Stream.concat(
                     Stream.of(
                             new NodeOomKilled(),

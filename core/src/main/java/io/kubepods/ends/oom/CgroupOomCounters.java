@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The kernel counts each event in all cgroups above too, and keeps it there if the child is removed. So if a pod has 5 kills and its
  * containers have 3, then 2 are {@link #unexplained}. They happened in a container that was removed before the agent could read them.
  *
+ * <p>Each tick has two passes. {@link #update} takes the new values, children first. Then {@link #updateState} decides, parents first, whether
+ * they can be recorded.
+ *
  * <p>A kill is <i>recorded</i> once the ledger has added it to the exported counts. A removed cgroup is <i>forgotten</i> after its last kill is
  * recorded. A counter is <i>stale</i> if its last read has failed.
  */
@@ -144,9 +147,9 @@ final class CgroupOomCounters {
     /** Decides whether the kills can be recorded in this tick. The parent's state must be updated already. */
     void updateState() {
         if (!isRemoved()) {
-            state = waitForQuietTick() ? State.COMPLETE : State.WAITING;
+            state = advanceWait() ? State.COMPLETE : State.WAITING;
         } else if (parent == null) { // kubepods itself was removed
-            state = waitForQuietTick() ? State.FINISHED : State.REMOVED;
+            state = advanceWait() ? State.FINISHED : State.REMOVED;
         } else {
             state = parent.canRecord() && !mayOwnNewKillsOf(parent) ? State.FINISHED : State.REMOVED;
         }
@@ -159,10 +162,10 @@ final class CgroupOomCounters {
     }
 
     /**
-     * Returns true if the wait is over. One OOM may kill many processes, and a pod and its containers are not read at the same moment. Their
+     * Counts one more tick of waiting, and returns true if the wait is over. One OOM may kill many processes, and a pod and its containers are not read at the same moment. Their
      * counters only fit together after a tick in which none has risen.
      */
-    private boolean waitForQuietTick() {
+    private boolean advanceWait() {
         // In a pod, a new container may be killed before it is found. A slice need not wait for its own counters,
         // because a pod's first container starts long after the pod's cgroup was created.
         boolean allQuiet = isSlice() ? !kills.isStale() : isQuiet();
@@ -231,7 +234,7 @@ final class CgroupOomCounters {
     private void leaveEventsToParent() {
         if (parent != null) {
             for (OomEvent event : OomEvent.ALL) {
-                parent.counter(event).forget(counter(event).current());
+                parent.counter(event).addForgotten(counter(event).current());
             }
         }
     }
@@ -239,7 +242,8 @@ final class CgroupOomCounters {
     /** A removed cgroup cannot have counted less than its children, which were read after it. */
     private void catchUpWithChildren() {
         for (OomEvent event : OomEvent.ALL) {
-            counter(event).addUnread(Math.max(0, -unexplained(event)));
+            long onlyInChildren = Math.max(0, -unexplained(event));
+            counter(event).addUnread(onlyInChildren);
         }
     }
 
@@ -257,7 +261,7 @@ final class CgroupOomCounters {
             for (OomEvent event : OomEvent.ALL) {
                 counter(event).restartAtZero();
             }
-            ooms.forget(localOoms.current());
+            ooms.addForgotten(localOoms.current());
             localOoms.restartAtZero();
         }
     }

@@ -39,8 +39,8 @@ final class OomAttribution {
     }
 
     /**
-     * Gives the unexplained kills of a pod or slice to its removed children. Kills go first to the children that the kernel log names, then to
-     * those that were removed in the middle of an OOM. One child gets the rest.
+     * Gives the unexplained kills of a pod or slice to its removed children. The children that the kernel log names get theirs first.
+     * One child gets the rest.
      *
      * @param downtime null unless the kills may be from while the agent was down
      */
@@ -62,7 +62,16 @@ final class OomAttribution {
         }
     }
 
-    /** @param mayHaveUnseenChild true if a child may have come and gone while the agent was down */
+    /**
+     * Returns the first of these that fits:
+     *
+     * <ol>
+     *   <li>the child that was removed in the middle of an OOM, unless the rest is another OOM,
+     *   <li>a child without a name, if one may have come and gone while the agent was down,
+     *   <li>the only removed child,
+     *   <li>an unknown child. It has a name only if the pod's spec has just one container.
+     * </ol>
+     */
     private CgroupOomCounters childForTheRest(
             CgroupOomCounters parent,
             UnexplainedEvents left,
@@ -82,7 +91,7 @@ final class OomAttribution {
     /** An OOM event that is not followed by a kill must not become the cause of a later kill. */
     private static void forgetOomsWithoutKill(CgroupOomCounters parent) {
         if (!parent.ooms.hasRisenRecently()) {
-            parent.ooms.forget(Math.max(0, parent.unexplained(OOM)));
+            parent.ooms.addForgotten(Math.max(0, parent.unexplained(OOM)));
         }
     }
 
@@ -124,7 +133,7 @@ final class OomAttribution {
         return unknown;
     }
 
-    /** Gives each removed child with unrecorded kills the group kills and the OOM event that it lacks. Returns the last such child, or null. */
+    /** Gives each removed child with unrecorded kills the group kills and the OOM event that it lacks. It gives no kills. Returns the last such child, or null. */
     private static @Nullable CgroupOomCounters completePartlyReadChildren(
             CgroupOomCounters parent, UnexplainedEvents left) {
         CgroupOomCounters last = null;

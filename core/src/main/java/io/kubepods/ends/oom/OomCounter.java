@@ -129,7 +129,7 @@ final class OomCounter {
     }
 
     /** Notes that no tracked child explains these events any more. */
-    void forget(long events) {
+    void addForgotten(long events) {
         forgotten += events;
     }
 

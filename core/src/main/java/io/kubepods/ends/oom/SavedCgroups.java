@@ -53,9 +53,9 @@ final class SavedCgroups {
                 account.restore(pod);
                 byId.put(account.id(), pod);
             } else { // a QoS slice, whose pods are counted in the slice above from now on
-                parent.kills.forget(account.goneKills());
-                parent.groupKills.forget(account.goneGroupKills());
-                parent.ooms.forget(account.goneOoms() + account.localOoms());
+                parent.kills.addForgotten(account.goneKills());
+                parent.groupKills.addForgotten(account.goneGroupKills());
+                parent.ooms.addForgotten(account.goneOoms() + account.localOoms());
                 byId.put(account.id(), parent);
             }
         }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *
  * <p>A file's values are <i>fresh</i> after a read. They stay so until inotify reports a write, or until they <i>expire</i> with age.
  * {@link #read(Cgroup, CgroupFile[], long)} skips a fresh file if its {@linkplain CgroupFile.RereadWhen rule} shows that it cannot have changed.
- * It then <i>confirms</i> the values, which count as just read.
+ * It then <i>confirms</i> the values, which count as just read. {@link #readIfOld} skips every fresh file, and {@code readAnew} skips none.
  *
  * <p>A failed read throws nothing, and its errno has this meaning:
  *
@@ -151,7 +151,7 @@ public final class CgroupReader {
         }
         value.markMissing();
         if (hasSetting(cgroup.sample(), which) && !exists(cgroup, now)) {
-            return Outcome.MISSING; // the last limits of a deleted cgroup explain its end
+            return Outcome.MISSING; // keeps the value, because the last limits of a deleted cgroup explain its end
         }
         value.clear();
         if (errno == Errno.ENOENT && which.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {

@@ -16,11 +16,12 @@ import java.util.Set;
  * The existing cgroups, from the root to the containers. A walk lists their directories, and reports new and deleted cgroups to the
  * {@link Listener}. Listing an unchanged directory again allocates nothing.
  *
- * <p>In each tick, {@link #refresh} lists only the pods in which inotify has seen a change. Now and then, {@link #searchEverywhere} also looks
- * outside the kubepods trees. Each {@link Walk} lists more than the one before it: CHANGES, EVERYWHERE, SEARCH and RECHECK.
+ * <p>In each tick, {@link #refresh} visits the tree, and lists the cgroups in which inotify has seen a change. A listing removes the children
+ * that are gone, and adds the new ones. Now and then, {@link #searchEverywhere} also looks outside the kubepods trees. A {@link Walk} says how
+ * thorough a walk is.
  *
- * <p>Usually the tree has every pod and container. {@link Overload} decides what to leave out if a node has too many. On other nodes, it only
- * passes each new subdirectory to {@link #add}.
+ * <p>Usually the tree has every pod and container, and you can skip the calls of {@link Overload}. That class leaves out what does not fit into
+ * the heap, and <i>abandoned</i> cgroups, which a runtime has left behind without processes.
  */
 public final class CgroupTree {
     /** The search outside the kubepods trees ends at this depth, which is deeper than any known layout. */
@@ -103,7 +104,7 @@ public final class CgroupTree {
             walkFromRoot(walk, now);
             if (hasRoleChanged) {
                 hasRoleChanged = false;
-                walkFromRoot(walk.atLeast(Walk.EVERYWHERE), now);
+                walkFromRoot(walk.atLeast(Walk.OUTSIDE_TOO), now);
             }
             overload.makeRoomInHeap(leftOutBefore, walk, now);
         }
@@ -141,11 +142,11 @@ public final class CgroupTree {
 
     private static boolean mustList(Cgroup cgroup, Walk walk) {
         if (cgroup.role() == Role.OUTSIDE) {
-            return walk.includes(Walk.EVERYWHERE);
+            return walk.includes(Walk.OUTSIDE_TOO);
         }
         return !cgroup.isListingCurrent()
                 || walk == Walk.RECHECK
-                || (walk.includes(Walk.EVERYWHERE) && cgroup.leftOut().mayReturn());
+                || (walk.includes(Walk.OUTSIDE_TOO) && cgroup.leftOut().mayReturn());
     }
 
     private void lookForInnerCgroup(Cgroup container, long now) {

@@ -75,7 +75,7 @@ final class Overload {
         if (leftOutBefore == 0 || walk == Walk.RECHECK) {
             abandoned.findContainersBelow(tree.root());
             removeAbandoned(tree.root());
-            tree.walkFromRoot(walk == Walk.CHANGES ? Walk.EVERYWHERE : Walk.SEARCH, now);
+            tree.walkFromRoot(walk == Walk.CHANGES ? Walk.OUTSIDE_TOO : Walk.SEARCH, now);
         }
         boolean isDue = walk != Walk.CHANGES || containersLeftOut() > leftOutBefore;
         if (isDue && containersLeftOut() > 0 && capacity.isFull()) {
@@ -112,7 +112,7 @@ final class Overload {
 
     /** Removes a child from the tree if it is an abandoned pod. Returns true then. */
     boolean leaveOutIfAbandoned(Cgroup parent, Cgroup child, Walk walk, long now) {
-        boolean isAbandoned = walk.includes(Walk.EVERYWHERE) && abandoned.checkPod(child, now);
+        boolean isAbandoned = walk.includes(Walk.OUTSIDE_TOO) && abandoned.checkPod(child, now);
         if (isAbandoned) {
             parent.leftOut().podAbandoned(child.id());
             tree.remove(child);

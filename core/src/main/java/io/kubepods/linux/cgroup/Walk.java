@@ -5,7 +5,7 @@ enum Walk {
     /** The cgroups in the kubepods trees whose children may have changed. */
     CHANGES,
     /** Also the cgroups outside these trees, and those with children that are left out. */
-    EVERYWHERE,
+    OUTSIDE_TOO,
     /** Also checks whether abandoned pods are in use again. */
     SEARCH,
     /** Also the watched cgroups, in case a change was missed. Checks whether abandoned containers have a process again. */

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Reads the processes of a container. It finds the first one and reads its files. It also finds the highest <i>badness</i> among them, which is the
  * score by which the OOM killer chooses its victim.
  *
+ * <p>A sample starts with {@link #beginSample}. Each container then needs {@link #find} if its first process is not known, {@link #read}, and
+ * {@link #highestBadness}. The getters report what these calls have noticed.
+ *
  * <p>The first process has number 1 in its pid namespace. If the containers of the pod share a namespace, there is no such process. Then
  * it is the one whose parent is outside the container (the runtime's shim, or conmon); if there are several, the first in cgroup.procs.
  * The kernel lists processes in the order in which they joined the cgroup (css_set_move_task, Linux 6.12).
@@ -90,14 +93,15 @@ public final class InitProcessReader {
                 }
             }
         }
-        if (best == null) { // otherwise highestBadness() counts the container
+        if (best == null) {
+            // Count it here, because highestBadness() does not run for a container without a first process.
             cappedContainers += isPidListTruncated || pids.size() > MAX_SEARCHED ? 1 : 0;
             return null;
         }
         KernelDirectory directory = KernelDirectory.bound(procfs.resolve(Integer.toString(best.pid)));
         InitProcess first =
                 new InitProcess(directory, best.pid, best.status.name(), InitProcess.inode(posix, directory(best.pid)));
-        first.search.done(now);
+        first.search.done(now); // the next search is due later
         return first;
     }
 

@@ -125,7 +125,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         init = found;
     }
 
-    /** True if the files read since its last naming show that it is a sandbox after all, or none. */
+    /** True if the last read has changed whether it counts as a sandbox. */
     public boolean hasOtherRole() {
         return !sandbox.isUpToDate();
     }

@@ -32,9 +32,9 @@ final class CpuReader {
         this.tick = tick;
     }
 
-    /** Reads the container, unless this tick has read it already. {@link PodCpuReader} comes first, and reads those of pods with a quota. */
+    /** Reads a container whose pod has no quota. Does nothing for the others, which this tick has {@linkplain #readAfterPod read already}. */
     void read() {
-        read(/* hasPodQuota= */ false);
+        read(/* podMayThrottle= */ false);
     }
 
     /** Reads the container right after its pod, whose quota may have throttled it. */
@@ -43,7 +43,7 @@ final class CpuReader {
         read(pod.hasQuota() || !pod.throttleWindow().isEmpty());
     }
 
-    private void read(boolean hasPodQuota) {
+    private void read(boolean podMayThrottle) {
         if (readInTick == tick.number() || isKnownSandbox()) {
             return;
         }
@@ -54,7 +54,8 @@ final class CpuReader {
             reader.readAnew(container, CpuLimitReads.FILES, tick.now());
         }
         // Up to three quotas apply: the pod's, the container's, and that of the inner cgroup that crun creates in it.
-        boolean mayHaveSeveralQuotas = isNew() || hasPodQuota || container.inner() != null;
+        // A new container may not have them all yet.
+        boolean mayHaveSeveralQuotas = isNew() || podMayThrottle || container.inner() != null;
         if (mayHaveSeveralQuotas) {
             readLocalStat(throttledBefore);
             container.throttling().updateFromAllQuotas();
