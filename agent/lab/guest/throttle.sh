@@ -24,11 +24,12 @@ put "$burstable" cpu.weight=10000
 put "$(pod 1)" cpu.weight=10000
 put "$(pod 3)" cpu.weight=10000
 
+# The agent must see pod 1 before it is throttled. It would leave out an empty pod that the API does not know, until its next search.
+run_in "$equal" 985 perl "$guest/throttle.pl" spin $state/spin
+await test -e $state/spin.ready
 start_agent agent
 await is_ready agent
 
-run_in "$equal" 985 perl "$guest/throttle.pl" spin $state/spin
-await test -e $state/spin.ready
 put "$(pod 1)" cpu.max="20000 100000"
 put "$equal" cpu.max="20000 100000"
 get agent /metrics >/dev/null # reads the quotas
