@@ -2,6 +2,7 @@ package io.kubepods.agent.alert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.kubepods.agent.state.StateFile;
 import io.kubepods.agent.support.AlertNode;
@@ -22,7 +23,7 @@ class SavedAlertsTest {
         host = new AlertNode(directory, "verdicts", 1_000);
         TestPod pod = host.run("shop", "api-0");
         host.pass(5);
-        pod.oomKill();
+        pod.evict(); // after an OOM kill, a scrape would also change the counters
         host.pass(90);
     }
 
@@ -45,10 +46,9 @@ class SavedAlertsTest {
 
     @Test
     void theFirstScrapeOfAnAlertIsSavedAtOnce() throws IOException {
+        List<SavedAlert> beforeScrape = saved();
         scrapeAlert();
-        List<SavedAlert> beforeStop = saved();
-        host.agent.stop();
-        assertEquals(saved(), beforeStop);
+        assertNotEquals(beforeScrape, saved());
     }
 
     @Test

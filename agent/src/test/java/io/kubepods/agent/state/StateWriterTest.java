@@ -79,6 +79,13 @@ class StateWriterTest {
     }
 
     @Test
+    void aQuietDayDoesNotEnlargeTheBurst() throws IOException {
+        saveNewRecord();
+        now += TimeUnit.DAYS.toNanos(1);
+        saveUntilTheLogIsUsed();
+    }
+
+    @Test
     void aCutOrDamagedEntryCostsOnlyItself() throws IOException {
         byte[] before = saveUntilTheLogIsUsed();
         int start = (int) Files.size(log);

@@ -67,6 +67,18 @@ class HostTest extends DiagnosedScenario {
         assertEquals(Map.of(), node.errors());
     }
 
+    @Test
+    void iowaitIsNoBusyTime() throws IOException {
+        run(
+                0,
+                70,
+                second -> proc(
+                        "stat", "cpu  %d 0 0 0 %d 0 0 %d 0 0\n".formatted(30 * second, 140 * second, 30 * second)));
+        assertEquals(
+                List.of("db cpu_stolen: slowed down because the hypervisor takes 15 % of the node's CPU time"),
+                problems());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"cpu  1 2 3 4\n", "cpu  1 2 3 4 5 6 7 x\n", "intr 1 2 3 4 5 6 7 8\n", "cpu  1 2 3 4 5 6 7 8"})

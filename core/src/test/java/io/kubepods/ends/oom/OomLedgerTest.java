@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills are counted like in memory.events, outlive their containers, and have the right cause. */
 class OomLedgerTest extends NodeScenario {
@@ -336,6 +337,22 @@ class OomLedgerTest extends NodeScenario {
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
         assertEquals("0", oom.shown("shop-0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQuietSliceHidesNoKill(boolean isFoundFirst) {
+        String bestEffort = KUBEPODS + "/kubepods-besteffort.slice";
+        if (!isFoundFirst) {
+            oom.twoContainers("max");
+        }
+        node.cgroup(bestEffort);
+        node.writeEvents(bestEffort);
+        oom.tick();
+        oom.twoContainers("max");
+        oom.ticks(30);
+        oom.killAndSettle(containerPath(1, 1));
+        assertEquals("api", node.sampler.ooms().get(0).container());
     }
 
     @Test

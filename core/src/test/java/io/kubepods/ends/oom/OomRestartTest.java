@@ -30,6 +30,31 @@ class OomRestartTest extends NodeScenario {
         assertEquals(before, oom.shown());
     }
 
+    @Test
+    void theSlicesKeepTheirCountsLongAfterARestart() {
+        oom.twoContainers("max");
+        oom.killAndSettle(containerPath(1, 1));
+        oom.restartAndSettle();
+        node.clock.advance(Duration.ofMinutes(6));
+        oom.killAndSettle(containerPath(1, 1));
+        oom.restartAndSettle();
+        assertEquals("4 container_limit=2", oom.shown("kubepods"));
+    }
+
+    @Test
+    void aPodThatEndedDuringTheDowntimeGetsItsKill() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.remove(containerPath(1, 1));
+        oom.remove(containerPath(1, 2));
+        node.write(podPath(1), "cgroup.events", "populated 0\nfrozen 0\n");
+        node.clock.advance(Duration.ofSeconds(30));
+        oom.restart();
+        node.pods.clear();
+        oom.settle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0"));
+    }
+
     /** The agent would take the missing cgroups for removed ones, and a moment later for new ones. */
     @Test
     void repeatsAFirstTickWithoutFileDescriptors() {
