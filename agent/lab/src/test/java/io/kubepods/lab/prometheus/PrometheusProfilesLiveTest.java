@@ -212,7 +212,7 @@ class PrometheusProfilesLiveTest {
         // A line of zeros may be missing in a stack, and for the wait for memory.
         points.entrySet()
                 .removeIf(
-                        point -> point.getValue() == 0 && point.getKey().labels.startsWith("{\"type\":"));
+                        point -> point.getValue() == 0 && point.getKey().labels.contains("\"type\":"));
         if (filled.contains("kubepods_pod_pressure_waiting_seconds_total")) {
             points.entrySet()
                     .removeIf(point ->

@@ -37,7 +37,7 @@ class PrometheusRulesLiveTest {
                 directory.resolve("workloads.rules.yaml"),
                 Files.readString(Rules.WORKLOADS).replaceAll("(?m)^.*\\| query.*\n", ""));
         String details =
-                " (Each delay lasts up to about \\S+ s|It never catches up|At this rate, [^.]*|One of the pods is [^.]*)\\.";
+                " (Each delay lasts up to about \\S+ s|It never catches up|At this rate, [^.]*|One of the pods is [^.]*|It killed [^.]*)\\.";
         Path test = Files.writeString(
                 directory.resolve("test.yml"),
                 Files.readString(RULES.resolve("workloads.test.yaml")).replaceAll(details, ""));
