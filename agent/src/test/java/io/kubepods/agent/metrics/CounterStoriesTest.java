@@ -149,7 +149,8 @@ class CounterStoriesTest {
             case 5 -> pods.set(index, pod.replace(200, 256));
             default -> {
                 TestPod job = host.runJob("ci", "build-" + host.second());
-                pass(2);
+                // The agent assumes that no pod comes and goes within a downtime of 10 s.
+                pass(host.agent.isRunning() ? 2 : 11);
                 kill(job, job::killProcess);
                 job.delete();
             }

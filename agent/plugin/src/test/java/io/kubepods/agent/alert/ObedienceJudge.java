@@ -68,8 +68,7 @@ final class ObedienceJudge {
                 user.log.add(user.now + " s: fires " + alert);
                 check(!isCured() || !isNews, "a cured workload is not asked for more", alert);
                 // An older alert of another kind, or about a CPU limit, may still fire. The shipped routes leave out
-                // its
-                // fix.
+                // its fix.
                 check(
                         !isSettled
                                 || alerts.stream()
@@ -154,7 +153,8 @@ final class ObedienceJudge {
         Spec first = user.specs.get(0);
         Spec last = user.spec();
         boolean isChosen = first.request() == first.limit() || last.request() == first.request();
-        check(isChosen || last.request() <= 1.5 * user.need.amount(), "a request stays near the need", user.specs);
+        int need = user.need.amountWith(last);
+        check(isChosen || last.request() <= 1.5 * need, "a request stays near the need", user.specs);
     }
 
     void checkEnd(List<Firing> alerts) {
