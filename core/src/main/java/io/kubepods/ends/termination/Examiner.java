@@ -62,8 +62,7 @@ final class Examiner {
         }
         KillMatcher kills = new KillMatcher(log, ooms, exit.pod, exit.id, exit.container.name(), status, time);
         boolean wasWatched = clock.wasRunning(time);
-        // If two instances of a container are removed between two reads, the ledger may give their kills to the wrong
-        // one.
+        // If two instances of a container are removed between two reads, the ledger may mix up their kills.
         boolean trustsStatus = isSettled && status.isOomKilled();
         Optional<Termination> own = kills.inOwnPod(
                 kill -> trustsStatus ? hasEndedItsContainer(kill) : isKnown(exit, KillMatcher.containerId(kill)),
