@@ -455,7 +455,7 @@ tests:
         description: "2 pods wait. Add nodes, or run fewer pods. If the node has CPU left to request, a higher requests.cpu may also help a waiting pod. Run: kubectl kubepods explain node/n1"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
 
-# An alert recommends 1000m, tries 500m, and sets 1000m 22 minutes later. The alert about 500m fires while that limit is in force.
+# An alert recommends 1000m. The owner tries 500m, and sets 1000m 22 minutes later. The alert about 500m fires while that limit is in force.
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="300m", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '1x5 stale'}

@@ -89,7 +89,8 @@ public final class OomLedger {
     }
 
     private void tickContainer(CgroupOomCounters container, long now) {
-        // A kill is due one tick after it was read. If each OOM kills one process, there are no more kills to wait for.
+        // A kill can be recorded one tick after it was read, once all other kills of its OOM have arrived.
+        // An OOM that kills a single process has no other kills.
         boolean hasDueKills = container.kills.due() > 0 || container.groupKills.due() > 0;
         if (hasDueKills && (container.canRecord() || IncidentCount.killsSingleProcesses(container))) {
             recordKills(container, now);
