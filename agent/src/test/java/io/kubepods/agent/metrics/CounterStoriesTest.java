@@ -149,8 +149,7 @@ class CounterStoriesTest {
             case 5 -> pods.set(index, pod.replace(200, 256));
             default -> {
                 TestPod job = host.runJob("ci", "build-" + host.second());
-                // The agent assumes that no pod comes and goes within a downtime of 10 s.
-                pass(host.agent.isRunning() ? 2 : 11);
+                pass(2);
                 kill(job, job::killProcess);
                 job.delete();
             }

@@ -13,8 +13,8 @@ record Downtime(long nanos, List<Long> lackingContainers) {
     /** The kills of the downtime are recorded in the first two ticks. */
     static final int TICKS_TO_RECORD = 2;
 
-    /** In this time the agent is unlikely to have missed a whole pod. This is also the longest interval between ticks. */
-    private static final long SHORT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** A pod or container is unlikely to come and go in this time. A short Job needs only a few seconds more. */
+    private static final long SHORT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long LONG_NANOS = TimeUnit.HOURS.toNanos(1);
 

@@ -288,13 +288,14 @@ class OomRestartTest extends NodeScenario {
     }
 
     /** In an upgrade, the previous agent's own pod is such a deleted one. */
-    @Test
-    void aDeletedPodDoesNotGetTheOomOfAnUnseenOne() {
+    @ParameterizedTest
+    @ValueSource(ints = {3, 30})
+    void aDeletedPodDoesNotGetTheOomOfAnUnseenOne(int secondsDown) {
         oom.twoContainers("max");
         oom.ownLimit(oom.container(2, 3, "max", MEBI_20), 1);
         oom.remove(podPath(1));
         oom.remove(podPath(2));
-        node.clock.advance(Duration.ofSeconds(30));
+        node.clock.advance(Duration.ofSeconds(secondsDown));
         oom.restartAndSettle();
 
         assertEquals(Map.of("kubepods", "2 unknown=1", "burstable", "2 unknown=1"), oom.shown());
