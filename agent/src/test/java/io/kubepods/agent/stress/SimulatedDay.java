@@ -210,13 +210,28 @@ final class SimulatedDay implements AutoCloseable {
             ids.put(pod.name + "/", pod.uid + " " + pod.moves);
             ids.put(pod.uid + "/", pod.uid + " " + pod.moves);
         }
-        // OOM counts survive restarts of all kinds.
         counters.check(
                 samples,
-                sample -> sample.name().contains("_oom_")
-                        ? ServedCounters.WHILE_SERVED + forgotten
+                sample -> sample.name().matches(".*_ooms?_.*")
+                        ? subjectOfOomCount(sample)
                         : lives + " " + ids.get(sample.label("pod") + "/" + sample.label("container")));
         return samples;
+    }
+
+    /**
+     * OOM counts survive restarts of all kinds. But the kubepods_ooms_total of a replaced pod expires after ten minutes, and the next OOM
+     * of its successor begins at 0 again.
+     */
+    private String subjectOfOomCount(Sample sample) {
+        String subject = ServedCounters.WHILE_SERVED + forgotten;
+        if (sample.name().equals("kubepods_ooms_total")) {
+            for (DayNode.Pod pod : node.pods) {
+                if (!pod.stays && pod.name.equals(sample.label("pod"))) {
+                    return subject + " " + pod.uid + " " + pod.kills;
+                }
+            }
+        }
+        return subject;
     }
 
     private static void check(boolean isRight, String what) {
