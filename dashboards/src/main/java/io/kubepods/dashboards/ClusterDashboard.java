@@ -56,6 +56,20 @@ final class ClusterDashboard {
           kubepods_container_memory_working_set_bytes{@, pod=~"$full_pods"}
           / kubepods_container_memory_limit_bytes{@, pod=~"$full_pods"})"""));
 
+    /** The graph names it four times, so more workloads could exceed the 16 KiB that VictoriaMetrics allows. */
+    private static final Variable KILLED = Variable.hidden(
+            "killed", "workload", "topk(50, sum by (workload) (increase(kubepods_ooms_total{@}[$__range])) > 0)");
+
+    /** The empty alternative is for kills without a workload. */
+    private static final String OF_KILLED = "workload=~\"$killed|\"";
+
+    private static final Graph OOM_KILLS = SharedPanels.oomBars(
+            "namespace, workload",
+            "{{namespace}}/{{workload}}",
+            "@, " + OF_KILLED,
+            OF_KILLED,
+            "The hidden variable killed chooses the 50 workloads with the most kills, so that the graph need not read all counters that are 0.");
+
     /** With a step of five minutes, a CronJob could always run between two samples. */
     private static final Table MOST_THROTTLED = Table.of(
                     "Workloads with the most throttling",
@@ -106,14 +120,13 @@ final class ClusterDashboard {
             "kubepods / Cluster",
             "Start here: the open alerts, throttling, working sets and OOM kills.",
             "now-3h",
-            List.of(Variable.CLUSTER, Variable.NAMESPACES, THROTTLED_PODS, DELAYED_PODS, FULL_PODS),
+            List.of(Variable.CLUSTER, Variable.NAMESPACES, THROTTLED_PODS, DELAYED_PODS, FULL_PODS, KILLED),
             List.of(),
             List.of(
                     RATIO.size(6, 11),
                     DELAY.size(6, 11),
                     WORKING_SET.size(6, 11),
-                    SharedPanels.oomBars("namespace, workload", "{{namespace}}/{{workload}}")
-                            .size(6, 11),
+                    OOM_KILLS.size(6, 11),
                     AlertPanels.OF_CLUSTER.size(24, 9)),
             List.of(
                     Row.of("Problems and terminations", SharedPanels.PROBLEMS.size(24, 12), SharedPanels.TERMINATIONS),

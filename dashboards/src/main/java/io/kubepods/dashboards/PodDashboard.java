@@ -52,6 +52,13 @@ final class PodDashboard {
                     line("{{container}} by others", highest("kubepods_container_cpu_contention_delay_seconds{@}")))
             .ifEmpty("No estimate, so check the throttle ratio. Needs the profile essential.");
 
+    private static final Graph OOM_KILLS = SharedPanels.oomBars(
+            "container, cause",
+            "{{container}}: {{cause}}",
+            "@",
+            "cluster=~\"$cluster\", namespace=~\"$namespace\"",
+            "The cause says which limit was hit.");
+
     private static final Table PROBLEMS = Table.of(
                     "Problems in the time range",
                     "What the agent has found, even without an alert. Click a problem to read what it means.",
@@ -143,8 +150,7 @@ final class PodDashboard {
                     MEMORY.size(6, 8),
                     PROBLEMS.size(13, 7),
                     AGENT.size(5, 7),
-                    SharedPanels.oomBars("container, cause", "{{container}}: {{cause}}")
-                            .size(6, 7)),
+                    OOM_KILLS.size(6, 7)),
             List.of(
                     Row.of("Containers and terminations", CONTAINERS, SharedPanels.TERMINATIONS),
                     Row.of("Memory", WHOLE_POD, MEMORY_BY_TYPE),

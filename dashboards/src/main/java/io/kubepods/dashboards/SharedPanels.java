@@ -53,19 +53,25 @@ final class SharedPanels {
                         "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#${__value.raw}");
     }
 
-    /** Bars of increase() would lose the kills between two bars. The part after "or" is for a series that is new, or was reset. */
-    static Graph oomBars(String labels, String legend) {
+    /**
+     * Bars of increase() would lose the kills between two bars. The part after "or" is for a series that is new, or was reset.
+     *
+     * @param matchers select the series
+     * @param wider select at least the same series, and keep the query short
+     */
+    static Graph oomBars(String labels, String legend, String matchers, String wider, String moreDescription) {
         String query = """
-        sum by (%s) (
-          last_over_time(kubepods_ooms_total{@}[$__interval])
-            - last_over_time(kubepods_ooms_total[1h] offset $__interval) >= 0
-          or last_over_time(kubepods_ooms_total{@}[$__interval])
-            - min_over_time(kubepods_ooms_total[$__interval])) > 0""";
+        sum by (%1$s) (
+          last_over_time(kubepods_ooms_total{%2$s}[$__interval])
+            - last_over_time(kubepods_ooms_total{%3$s}[1h] offset $__interval) >= 0
+          or last_over_time(kubepods_ooms_total{%2$s}[$__interval])
+            - min_over_time(kubepods_ooms_total{%3$s}[$__interval])) > 0""";
         return Graph.of(
                         "OOM kills",
                         Unit.COUNT,
-                        "Processes that were killed together count once. A container's first kill appears about 70 s late.",
-                        line(legend, query.formatted(labels)))
+                        "Processes that were killed together count once. A first kill can appear about 70 s late. "
+                                + moreDescription,
+                        line(legend, query.formatted(labels, matchers, wider)))
                 .as(Graph.Shape.BARS)
                 .ifEmpty(NO_OOM);
     }

@@ -34,10 +34,15 @@ public record Variable(String name, String label, String title, String query, bo
 
     /**
      * A hidden variable whose value All stands for the five pods with the highest score. topk in a graph would read every pod, and choose again at
-     * each step. Grafana runs the query with each refresh. Without a result, the variable matches no pod.
+     * each step.
      */
     static Variable worstPods(String name, String score) {
-        return new Variable(name, "pod", "", queryResult("topk(5, max by (pod) (" + score + "))"), true, true);
+        return hidden(name, "pod", "topk(5, max by (pod) (" + score + "))");
+    }
+
+    /** Its value All stands for the label's values in the result. Grafana runs the query with each refresh. Without a result, it is an empty pattern. */
+    static Variable hidden(String name, String label, String expression) {
+        return new Variable(name, label, "", queryResult(expression), true, true);
     }
 
     /** Includes pods that have terminated before their first scrape. */
@@ -74,9 +79,9 @@ public record Variable(String name, String label, String title, String query, bo
         return new Variable(name, label, title, query, false, false);
     }
 
-    /** True if "All" matches any value. For pods, it means those that the query has found. */
+    /** True if "All" matches any value. For pods and hidden variables, it means those that the query has found. */
     boolean allIsAnything() {
-        return all && !label.equals("pod");
+        return all && !isHidden() && !label.equals("pod");
     }
 
     boolean isOfPods() {

@@ -166,6 +166,7 @@ class DashboardFilesTest {
             assertFalse(query.contains("__name__") || NAMELESS.matcher(query).find(), query);
             String sent = query.replace("$namespace", namespaces)
                     .replace("$pod", "n".repeat(100 * 46))
+                    .replace("$killed", "n".repeat(50 * 64))
                     .replaceAll("\\$(cluster|node)", "n".repeat(45));
             assertTrue(sent.length() <= 16_384, () -> sent.length() + " bytes: " + query);
         }
