@@ -2,7 +2,6 @@ package io.kubepods.agent;
 
 import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
-import io.kubepods.ends.oom.ScrapedOoms;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.wiring.Diagnostics;
@@ -54,7 +53,7 @@ final class Simulation {
             long second = Duration.ofNanos(simulatedNanos.get()).toSecondsPart();
             if (second == 0) {
                 var unused = diagnostics.reports().node(); // like a scrape, it finds processes and updates the alerts
-                var unusedOoms = sampler.scrapedOoms(ScrapedOoms::scrape);
+                var unusedOoms = sampler.scrapedOoms(ooms -> ooms.scrape(/* withZeros= */ true));
             }
             step(sampler, Duration.ofSeconds(stepSeconds(second)));
             pods.refresh();

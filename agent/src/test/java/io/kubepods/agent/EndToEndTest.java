@@ -31,7 +31,7 @@ class EndToEndTest {
 
     /** Removes what differs from run to run: metrics of the JVM, durations and versions. */
     private static final Pattern STEADY =
-            Pattern.compile("kubepods_(container|pod|slice|node|agent_(cgroups|kubepods_trees|hidden"
+            Pattern.compile("kubepods_(ooms|container|pod|slice|node|agent_(cgroups|kubepods_trees|hidden"
                     + "|unknown_keys|pods_file_errors|tick_failures))_?.*");
 
     /** The time of the scrape, and times at which files were created. */

@@ -61,6 +61,7 @@ final class CgroupChanges implements CgroupTree.Listener, PodFacts {
         parts.readers.readEnd(cgroup, parts.clock.getAsLong());
         parts.listener.beforeRemoval(cgroup, parts.clock.getAsLong());
         parts.oomLedger.removed(cgroup);
+        parts.peaks.removed(cgroup, parts.clock.getAsLong());
         parts.terminations.removed(cgroup);
         parts.runtimeWatcher.remove(cgroup);
         parts.readers.remove(cgroup);

@@ -150,6 +150,11 @@ public final class NodeSampler implements AutoCloseable {
         return parts.terminations.log().incidents();
     }
 
+    /** Returns the highest working sets to export. Call within {@link #sample}. */
+    public synchronized List<WorkingSetPeaks.Peak> workingSetPeaks() {
+        return parts.peaks.update(parts.clock.getAsLong());
+    }
+
     /** Returns the OOM counts to export. Call within {@link #sample}. */
     public synchronized OomTotals oomTotals() {
         return parts.oomLedger.totals(parts.model.shownSlices());

@@ -3,6 +3,7 @@ package io.kubepods.sampler;
 import io.kubepods.ends.oom.OomCauseReader;
 import io.kubepods.ends.oom.OomHistory;
 import io.kubepods.ends.oom.OomLedger;
+import io.kubepods.ends.oom.PodsWithSaved;
 import io.kubepods.ends.termination.Terminations;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.CgroupTree;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
 final class Parts {
     final ErrorCounts readErrors = new ErrorCounts("kubepods_agent_read_errors_total");
     final ErrorCounts malformed = new ErrorCounts("kubepods_agent_malformed_files_total");
-    final PodSource pods;
+    final PodsWithSaved pods;
     final LongSupplier clock;
     final CgroupChanges changes;
     final CgroupTree tree;
@@ -35,6 +36,7 @@ final class Parts {
     final Terminations terminations;
     final OomHistory oomHistory;
     final OomLedger oomLedger;
+    final WorkingSetPeaks peaks;
     final OomCauseReader oomReader;
     final NamespaceCheck namespaces;
     final RuntimeWatcher runtimeWatcher;
@@ -53,12 +55,12 @@ final class Parts {
             KernelDirectories directories,
             Path cgroupfs,
             Path procfs,
-            PodSource pods,
+            PodSource api,
             LongSupplier clock,
             HeapCapacity room) {
         this.posix = posix;
         this.clock = clock;
-        this.pods = pods;
+        pods = new PodsWithSaved(api);
         this.room = room;
         ValueReader values = new ValueReader(files, readErrors, malformed);
         cgroups = new CgroupReader(files, readErrors, malformed);
@@ -69,6 +71,7 @@ final class Parts {
         terminations = new Terminations(model, readers.memories(), readers.oomHandlers(), pods);
         oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations.oomRecords());
         oomLedger = new OomLedger(oomHistory, pods);
+        peaks = new WorkingSetPeaks(model, terminations, pods);
         oomReader = new OomCauseReader(oomLedger, cgroups, directories);
         namespaces = new NamespaceCheck(cgroupfs, tree, readers.processes());
         RuntimeFinder runtimes = new RuntimeFinder(values, procfs);

@@ -315,25 +315,17 @@ class NodeModelTest extends NodeScenario {
 
     @Test
     void exportsTheNewestOfTwoPodsWithTheSameName() {
-        List<Integer> pods = new ArrayList<>();
         for (int pod = 1; pod <= 8; pod++) {
             container(pod, pod, "java");
             node.name(uid(pod), "cart-0", Map.of(id(pod), "cart"));
-            pods.add(pod);
         }
-        while (!pods.isEmpty()) {
-            assertEquals(Set.of("shop/cart-0"), pods());
-            assertEquals(pods.size(), node.count(model -> model.pods().size()));
-            PodState shown = node.sample(NodeModel::shownPods).get(0);
-            Set<Long> ids = node.sample(model -> model.pods().stream()
-                    .map(pod -> Objects.requireNonNull(pod.cgroup()).id())
-                    .collect(Collectors.toSet()));
-            assertEquals(
-                    Collections.max(ids), Objects.requireNonNull(shown.cgroup()).id());
-            pods.removeIf(pod -> shown.uid().equals(uid(pod)));
-            node.remove(podPath((int) Long.parseLong(shown.uid().substring(24), 16)));
-        }
-        assertEquals(Set.of(), pods());
+        PodState newest =
+                node.sample(model -> Collections.max(model.pods(), Comparator.comparingLong(NodeModelTest::cgroupId)));
+        assertEquals(List.of(newest), node.sample(NodeModel::shownPods));
+
+        node.remove(Objects.requireNonNull(newest.cgroup()).path().substring(1));
+        assertEquals(7, node.count(model -> model.pods().size()));
+        assertEquals(Set.of(), pods(), "its series must not go back to an older pod");
     }
 
     private String containerId(PodState pod) {
@@ -360,7 +352,7 @@ class NodeModelTest extends NodeScenario {
         assertEquals(List.of(newer), node.sample(NodeModel::shownPods));
         assertSame(newer, node.only().pod());
         node.remove(Objects.requireNonNull(newer.cgroup()).path().substring(1));
-        assertEquals(old, node.only().id());
+        assertEquals(List.of(), node.sample(NodeModel::shownContainers));
     }
 
     private static long cgroupId(PodState pod) {

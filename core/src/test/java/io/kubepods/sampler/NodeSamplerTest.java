@@ -40,7 +40,7 @@ class NodeSamplerTest extends NodeScenario {
                 model -> model.containers().get(0).cgroup().sample().cpuStat(CpuStat.USAGE_USEC));
     }
 
-    /** No memory file is read below a slice without new events, and cpu.stat only if a quota may throttle. */
+    /** memory.events is not read below a slice without new events, and cpu.stat only if a quota may throttle. */
     @Test
     void quietNodeReadsFewFiles() {
         for (String at : List.of("kubepods.slice", "kubepods.slice/kubepods-burstable.slice", podPath(1), CONTAINER)) {
@@ -64,6 +64,8 @@ class NodeSamplerTest extends NodeScenario {
                         "cgroup/kubepods.slice/memory.events",
                         5L,
                         "cgroup/" + CONTAINER + "/cpu.stat",
+                        5L,
+                        "cgroup/" + CONTAINER + "/memory.current",
                         5L),
                 times);
     }

@@ -21,6 +21,7 @@ public final class AllFamilies {
                         OomFamilies.ALL_OOMS,
                         ProblemFamilies.ALL,
                         ContainerFamilies.all(true),
+                        ContainerFamilies.PEAKS,
                         RequestFamilies.ALL,
                         ProblemFamilies.GROWTH,
                         AdviceFamilies.CONTAINERS,

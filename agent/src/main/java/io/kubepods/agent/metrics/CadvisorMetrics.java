@@ -86,7 +86,7 @@ public final class CadvisorMetrics implements MetricSource {
 
     private Set<Extra> extras(Scrape scrape) {
         Set<Extra> extras = table.isWanted(scrape)
-                ? EnumSet.of(Extra.ALL_OF_OTHER_CGROUPS, Extra.PRESSURE, Extra.PROCESSES)
+                ? EnumSet.of(Extra.ALL_OF_OTHER_CGROUPS, Extra.CPU_PRESSURE, Extra.IO_PRESSURE, Extra.PROCESSES)
                 : EnumSet.of(Extra.USAGE_OF_OTHER_CGROUPS);
         table.addExtras(scrape, extras);
         if (extras.contains(Extra.DISKS)) {

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongBiFunction;
@@ -191,21 +192,25 @@ final class CgroupFamilies<T> extends Families<T> {
         return add(name, state -> MetricUnits.limit(sample(state).single(file)));
     }
 
-    /** @param ofCpuAndIo needed for the subject's cpu.pressure and io.pressure, if not every scrape reads them */
-    void pressure(Extra... ofCpuAndIo) {
+    void pressure() {
+        pressure(Map.of());
+    }
+
+    /** @param extras by resource, for the files that not every scrape reads */
+    void pressure(Map<String, Extra> extras) {
         // kubepods_container_pressure_waiting_seconds_total, kubepods_pod_pressure_waiting_seconds_total,
         // kubepods_slice_pressure_waiting_seconds_total
-        pressure(prefix + "pressure_waiting_seconds_total", Pressure::someMicros, ofCpuAndIo)
+        pressure(prefix + "pressure_waiting_seconds_total", Pressure::someMicros, extras)
                 .help("Time in which at least one task of SUBJECT waited for the resource (*.pressure some).");
         // kubepods_container_pressure_stalled_seconds_total, kubepods_pod_pressure_stalled_seconds_total,
         // kubepods_slice_pressure_stalled_seconds_total
-        pressure(prefix + "pressure_stalled_seconds_total", Pressure::fullMicros, ofCpuAndIo)
+        pressure(prefix + "pressure_stalled_seconds_total", Pressure::fullMicros, extras)
                 .help("Time in which all tasks of SUBJECT waited for the resource at once (*.pressure full).");
     }
 
-    private Families<T> pressure(String name, ToLongFunction<Pressure> micros, Extra... ofCpuAndIo) {
+    private Families<T> pressure(String name, ToLongFunction<Pressure> micros, Map<String, Extra> extras) {
         add(name, "resource").group(MetricGroup.PRESSURE);
-        List.of(ofCpuAndIo).forEach(files -> needs(files, "cpu", "io"));
+        extras.forEach((resource, files) -> needs(files, resource));
         for (CgroupFile file : List.of(CgroupFile.CPU_PRESSURE, CgroupFile.MEMORY_PRESSURE, CgroupFile.IO_PRESSURE)) {
             String resource = file.fileName().replace(".pressure", "");
             with(

@@ -9,17 +9,21 @@ import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.SwapEvents;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.procfs.InitProcess;
+import io.kubepods.measure.Clients;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.Finding;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.readers.Extra;
 import io.kubepods.measure.throttling.Delay;
+import io.kubepods.measure.throttling.LimitDelays;
 import io.kubepods.measure.throttling.TickHistogram;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.sampler.WorkingSetPeaks;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -32,6 +36,13 @@ import java.util.function.ToLongFunction;
  * </pre>
  */
 final class ContainerFamilies {
+    static final List<Family<WorkingSetPeaks.Peak>> PEAKS = new Families<WorkingSetPeaks.Peak>()
+            .amount("kubepods_container_memory_working_set_max_bytes", WorkingSetPeaks.Peak::bytes)
+            .help(
+                    "Highest working set of the container in the last 70 s, from a read in each tick (1 s by default). After an OOM kill at the container's own limit, it is that limit."
+                            + " It spans restarts, and stays for 70 s after the container has ended.")
+            .toList();
+
     private ContainerFamilies() {}
 
     /** @param hasHistogram false if the histogram of ticks is not exported. Its counters then start at 0, so that alerts see the first burst */
@@ -86,11 +97,10 @@ final class ContainerFamilies {
                         "Ticks that cpu_throttle_tick_ratio has counted. The label is 'most' if more than half of the tick's periods were throttled. Most profiles export no series until 'most' has a tick.")
                 .with("few", container -> ticks(container, hasHistogram, each -> each.count() - each.mostlyThrottled()))
                 .with("most", container -> ticks(container, hasHistogram, TickHistogram::mostlyThrottled));
-        all.add(
-                        "kubepods_container_cpu_throttle_delay_seconds",
-                        container -> Delay.roundUp(container.cpu().delaySeconds()))
+        all.add("kubepods_container_cpu_throttle_delay_seconds", ContainerFamilies::delay)
                 .help(
-                        "Estimate of the longest delay that the container's or its pod's CPU limit caused in the last minute. No series without throttling. The delay is also unknown while the container is always at its limit.");
+                        "Estimate of the longest delay that the container's or its pod's CPU limit caused in the last minute. No series without throttling. "
+                                + "While the container does not catch up, this is an upper bound: the time for which the limit has stopped it. Batch work and a container's first five minutes get no such bound.");
         all.add(
                         "kubepods_container_cpu_throttle_ratio_by_pod",
                         container -> container.throttling().ratioByPod())
@@ -122,7 +132,15 @@ final class ContainerFamilies {
         all.add("kubepods_container_cpu_effective_limit_cores", ContainerState::effectiveCpuLimit)
                 .help("Lowest CPU limit of the container and its ancestors (cpu.max).");
         all.cpuWeight();
-        all.pressure(Extra.PRESSURE);
+        all.pressure(Map.of("cpu", Extra.CPU_PRESSURE, "io", Extra.IO_PRESSURE));
+    }
+
+    /** Batch work without clients is meant to use its whole limit. With a bound, it would lead every list of delays. */
+    private static double delay(ContainerState container) {
+        LimitDelays delays = container.cpu().limitDelays();
+        boolean showsBound = delays.isAtLimit() && Clients.of(container.pod().fromApi()) != Clients.NONE;
+        return Delay.roundUp(
+                showsBound ? delays.boundSeconds() : container.cpu().delaySeconds());
     }
 
     private static void memory(CgroupFamilies<ContainerState> all) {
@@ -236,6 +254,11 @@ final class ContainerFamilies {
         InitProcess init = container.init();
         long number = init == null ? Value.ABSENT : value.applyAsLong(init); // may be negative
         return number == Value.ABSENT ? Double.NaN : number;
+    }
+
+    static Labels labels(WorkingSetPeaks.Peak peak) {
+        WorkingSetPeaks.Name name = peak.name();
+        return Labels.of("container", name.container(), "namespace", name.namespace(), "pod", name.pod());
     }
 
     static Labels labels(ContainerState container) {

@@ -6,7 +6,6 @@ import io.kubepods.agent.metrics.exposition.Table;
 import io.kubepods.ends.oom.DelayedCount;
 import io.kubepods.ends.oom.OomSeries;
 import io.kubepods.ends.oom.OomTotals;
-import io.kubepods.ends.oom.ScrapedOoms;
 import io.kubepods.ends.termination.TerminationCount;
 import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.measure.node.ContainerState;
@@ -16,6 +15,7 @@ import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.node.SliceState;
 import io.kubepods.measure.readers.Extra;
 import io.kubepods.sampler.NodeSampler;
+import io.kubepods.sampler.WorkingSetPeaks;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,6 +38,7 @@ public final class KernelMetrics implements MetricSource {
 
     private final Table<ContainerState> containers;
 
+    private final Table<WorkingSetPeaks.Peak> peaks;
     private final Table<PodState> pods;
 
     private final Table<SliceState> slices;
@@ -51,6 +52,7 @@ public final class KernelMetrics implements MetricSource {
     private final Table<NodeState> node;
     private final RequestFamilies requests;
     private final boolean namesProcesses;
+    private final boolean exportsZeros;
 
     /** Differs from an earlier one if the labels of a container or pod may have changed. */
     private record Revision(Object subject, int number) {}
@@ -60,6 +62,7 @@ public final class KernelMetrics implements MetricSource {
         this.namesProcesses = namesProcesses;
         this.sampler = sampler;
 
+        exportsZeros = OomFamilies.exportsZeros(settings.profile());
         requests = new RequestFamilies(settings);
         // A table has families, and a function for a subject's labels. A large one also has a key, under which it
         // caches these labels.
@@ -67,6 +70,7 @@ public final class KernelMetrics implements MetricSource {
                 ContainerFamilies.all(settings.profile().has("kubepods_container_cpu_throttle_tick_ratio")),
                 ContainerFamilies::labels,
                 container -> new Revision(container, container.pod().revision()));
+        peaks = settings.table(ContainerFamilies.PEAKS, ContainerFamilies::labels, WorkingSetPeaks.Peak::name);
         slices = settings.table(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));
         oomsTotal = settings.table(OomFamilies.ALL_OOMS, OomFamilies::labels, DelayedCount::key);
         containerOoms = settings.table(
@@ -104,9 +108,13 @@ public final class KernelMetrics implements MetricSource {
         OomTotals ooms = sampler.oomTotals();
         TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
         containers.collect(model.shownContainers(), scrape);
+        if (peaks.isWanted(scrape)) {
+            peaks.collect(sampler.workingSetPeaks(), scrape);
+        }
         requests.collect(model.shownPods(), scrape);
         if (oomsTotal.isWanted(scrape)) {
-            oomsTotal.collect(sampler.scrapedOoms(ScrapedOoms::scrape), scrape);
+            boolean withZeros = exportsZeros && ooms.isCounting();
+            oomsTotal.collect(sampler.scrapedOoms(all -> all.scrape(withZeros)), scrape);
         }
         containerOoms.collect(ooms.containers(), exemplars, scrape);
         pods.collect(model.shownPods(), scrape);

@@ -25,11 +25,13 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class OomFamilies {
+    static final String ALL_OOMS_NAME = "kubepods_ooms_total";
+
     static final List<Family<DelayedCount>> ALL_OOMS = new Families<DelayedCount>()
-            .amount("kubepods_ooms_total", DelayedCount::shown)
+            .amount(ALL_OOMS_NAME, DelayedCount::shown)
             .help(
-                    "OOMs that killed a process, by the limit that was hit. A series appears with its first OOM and stays at 0 for 70 s,"
-                            + " so that increase() sees every OOM. The container is empty if it is not known.")
+                    "OOMs that killed a process, by the limit that was hit. A container with a memory limit has a series at 0 from its start, so that increase() sees its first OOM."
+                            + " Other series stay at 0 for 70 s after their first OOM. The container is empty if it is not known.")
             .text("cause", count -> count.key().cause())
             .text("workload_kind", count -> count.key().workload().kind())
             .text("workload", count -> count.key().workload().name())
@@ -61,6 +63,11 @@ final class OomFamilies {
             OomTotals.Slice::counts);
 
     private OomFamilies() {}
+
+    /** The profile verdicts has no series for a healthy pod. */
+    static boolean exportsZeros(Profile profile) {
+        return !profile.name().equals("verdicts") || profile.hasAllOf(ALL_OOMS_NAME);
+    }
 
     static Labels labels(DelayedCount count) {
         ScrapedOoms.Key key = count.key();

@@ -3,7 +3,7 @@ package io.kubepods.agent.alert;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.agent.kubernetes.pods.ApiPods;
-import io.kubepods.sizing.Clients;
+import io.kubepods.measure.Clients;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -66,8 +66,13 @@ class ContainerRequestsTest extends PodsFileScenario {
         assertEquals("cpu_request_cores{container=api} 0.5", requests(metrics).get(0));
     }
 
+    @Test
+    void leanHasThemToo() throws IOException {
+        assertEquals(requests(metrics("full")), requests(metrics("lean")));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"lean", "alerts", "essential", "verdicts"})
+    @ValueSource(strings = {"alerts", "essential", "verdicts"})
     void theSmallerProfilesHaveNone(String profile) throws IOException {
         assertEquals(List.of(), requests(metrics(profile)));
     }

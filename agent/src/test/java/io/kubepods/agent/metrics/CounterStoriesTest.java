@@ -1,225 +1,40 @@
 package io.kubepods.agent.metrics;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import io.kubepods.PlainNode;
 import io.kubepods.Seed;
-import io.kubepods.agent.metrics.exposition.Family;
-import io.kubepods.agent.metrics.exposition.Format;
-import io.kubepods.agent.support.AlertNode;
-import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.agent.support.ServedCounters;
-import io.kubepods.agent.support.TestContainer;
-import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Plays random kills, restarts and outages to two scrapers. No counter may show more than its true increase. Stories with an odd seed also lose
- * the state file. {@code -Dstories=100} plays more.
- */
-@Tag("long")
-@ParameterizedClass
-@MethodSource("seeds")
+/** Plays random {@link CounterStory stories}. {@code -Dstories=100} plays more. */
 class CounterStoriesTest {
-    /** They begin again with what the kernel or the pod's status has if the state is lost, as docs/numbers.md says. */
-    private static final Set<String> NEED_THE_STATE = Set.of(
-            "kubepods_container_oom_kills_total",
-            "kubepods_pod_unattributed_oom_kills_total",
-            "container_oom_events_total",
-            "kubepods_container_terminations_total",
-            "kubepods_pod_evictions_total");
-
-    private final long seed;
-    private final Random random;
-    private final boolean losesState;
-    private final AlertNode host;
-    private final RisingFiles files;
-    private final List<TestPod> pods = new ArrayList<>();
-    private final List<Scraper> scrapers = new ArrayList<>();
-
-    /** By the pod's name. "" has those of all pods. */
-    private final Map<String, Integer> kills = new HashMap<>();
-
-    private final Map<String, Integer> terminations = new HashMap<>();
-
-    private record Scraper(int interval, int phase, Increases increases, Map<Sample, Integer> firstSeen) {}
+    @TempDir
+    Path directory;
 
     static LongStream seeds() {
         long first = Seed.of(CounterStoriesTest.class);
-        return LongStream.range(first, first + Integer.getInteger("stories", 4));
-    }
-
-    CounterStoriesTest(long seed, @TempDir Path directory) throws IOException {
-        this.seed = seed;
-        random = new Random(new Random(seed).nextLong());
-        losesState = (seed & 1) == 1;
-        host = new AlertNode(directory, "full", 1);
-        host.setScraperUp(false);
-        files = new RisingFiles(host.node, random, (seed & 2) == 0);
-        for (int i = 0; i < 2; i++) {
-            int interval = 15 << random.nextInt(3);
-            scrapers.add(new Scraper(interval, random.nextInt(interval), new Increases(), new HashMap<>()));
-        }
-    }
-
-    @AfterEach
-    void close() {
-        host.close();
+        return LongStream.range(first, first + Integer.getInteger("stories", 3));
     }
 
     @Test
-    void noCounterShowsTooMuch() throws IOException {
-        pods.addAll(List.of(
-                host.run("shop", "api-0"), host.runWithSidecar("shop", "web-0"), host.run("shop", "evicted-0")));
-        PlainNode.upwards(PlainNode.BURSTABLE).forEach(host.node::writeEvents);
-        pass(70);
-        pods.remove(2).evict();
-        count(terminations, "evicted-0");
-        kill(pods.get(0), pods.get(0).main::oomKill);
-        pass(80);
-        for (int step = 0; step < 40; step++) {
-            if (random.nextInt(3) == 0) {
-                changeAgent();
-            } else {
-                changePod();
-            }
-            pass(1 + random.nextInt(random.nextBoolean() ? 3 : 60));
-        }
-        if (!host.agent.isRunning()) {
-            host.startAgent();
-        }
-        pass(210);
-
-        for (Scraper scraper : scrapers) {
-            assertEquals(Set.of(), countersNotSeenBy(scraper));
-            double counted = scraper.increases.of("kubepods_ooms_total");
-            assertTrue(
-                    losesState ? counted <= allKills() : counted == allKills(),
-                    counted + " of " + allKills() + " kills with seed " + seed);
+    void eachKillHasItsPodContainerAndCause() throws IOException {
+        try (CounterStory story =
+                new CounterStory(Seed.of(CounterStoriesTest.class), CounterStory.Trouble.RESTARTS, directory)) {
+            story.play(20);
         }
     }
 
-    private void changeAgent() {
-        if (!host.agent.isRunning()) {
-            host.startAgent();
-            return;
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noCounterShowsTooMuch(long seed) throws IOException {
+        CounterStory.Trouble[] troubles = CounterStory.Trouble.values();
+        try (CounterStory story = new CounterStory(seed, troubles[Math.floorMod(seed, troubles.length)], directory)) {
+            story.play(40);
         }
-        switch (random.nextInt(3)) {
-            case 0 -> host.setApiUp(random.nextBoolean());
-            case 1 -> host.agent.stop();
-            default -> host.agent.crash();
-        }
-        if (!host.agent.isRunning() && losesState && random.nextBoolean()) {
-            host.agent.deleteState();
-        }
-        if (!host.agent.isRunning() && random.nextBoolean()) {
-            host.startAgent();
-        }
-    }
-
-    private void changePod() throws IOException {
-        int index = random.nextInt(pods.size());
-        TestPod pod = pods.get(index);
-        TestContainer container = pod.containers.get(random.nextInt(pod.containers.size()));
-        switch (random.nextInt(7)) {
-            case 0, 1 -> kill(pod, container::oomKill);
-            case 2, 3 -> kill(pod, container::killProcess);
-            case 4 -> {
-                container.restart(1, "Error");
-                count(terminations, pod.name);
-            }
-            case 5 -> pods.set(index, pod.replace(200, 256));
-            default -> {
-                TestPod job = host.runJob("ci", "build-" + host.second());
-                pass(2);
-                kill(job, job::killProcess);
-                job.delete();
-            }
-        }
-    }
-
-    private void kill(TestPod pod, Runnable how) throws IOException {
-        how.run();
-        count(kills, pod.name);
-        Files.writeString(host.node.procfs.resolve("vmstat"), "oom_kill " + allKills() + "\n");
-    }
-
-    private static void count(Map<String, Integer> events, String pod) {
-        events.merge(pod, 1, Integer::sum);
-        events.merge("", 1, Integer::sum);
-    }
-
-    private int allKills() {
-        return kills.getOrDefault("", 0);
-    }
-
-    private void pass(int seconds) throws IOException {
-        for (int i = 0; i < seconds; i++) {
-            files.advance(pods.stream()
-                    .flatMap(pod -> pod.containers.stream())
-                    .map(TestContainer::path)
-                    .toList());
-            host.pass(1);
-            for (Scraper scraper : scrapers) {
-                if (host.agent.isRunning() && host.second() % scraper.interval == scraper.phase) {
-                    scrape(scraper);
-                }
-            }
-        }
-    }
-
-    private void scrape(Scraper scraper) throws IOException {
-        scraper.increases.add(host.scrapeNow());
-        scraper.increases.add(ServedCounters.read(new CadvisorMetrics(host.agent.sampler()), Format.TEXT));
-        scraper.increases.bySeries().forEach((series, increase) -> {
-            int since = scraper.firstSeen.computeIfAbsent(series, each -> host.second());
-            double most = trueIncrease(series, scraper.increases.firstValue(series), host.second() - since);
-            assertTrue(
-                    increase <= most + 1e-6 || (losesState && NEED_THE_STATE.contains(series.name())),
-                    () -> series + " has risen by " + increase + " instead of " + most + " at second " + host.second()
-                            + " of seed " + seed);
-        });
-    }
-
-    private double trueIncrease(Sample series, double first, int seconds) {
-        String pod = series.label("namespace").isEmpty() ? "" : series.label("pod");
-        if (series.name().matches(".*_(oom|memory_(local_)?events).*")
-                || series.label("cause").equals("oom")) {
-            return kills.getOrDefault(pod, 0) - first;
-        }
-        if (series.name().endsWith("_periods_total")) {
-            return 10 * seconds;
-        }
-        return series.name().matches(".*_(terminations|evictions)_total")
-                ? terminations.getOrDefault(pod, 0) - first
-                : seconds;
-    }
-
-    private static Set<String> countersNotSeenBy(Scraper scraper) {
-        Set<String> names = new TreeSet<>();
-        Stream.concat(AllFamilies.ofTheNode(), AllFamilies.ofCadvisor())
-                .map(Family::name)
-                .filter(name -> name.endsWith("_total"))
-                .forEach(names::add);
-        scraper.firstSeen.keySet().forEach(series -> names.remove(series.name()));
-        return names;
     }
 }

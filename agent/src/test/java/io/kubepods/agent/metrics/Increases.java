@@ -23,6 +23,11 @@ final class Increases {
         }
     }
 
+    /** The next samples of this metric add nothing, as after a gap that is longer than a query's range. */
+    void forget(String name) {
+        last.keySet().removeIf(series -> series.name().equals(name));
+    }
+
     double of(String name) {
         return bySeries.entrySet().stream()
                 .filter(each -> each.getKey().name().equals(name))

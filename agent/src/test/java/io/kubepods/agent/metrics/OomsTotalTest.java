@@ -93,7 +93,9 @@ class OomsTotalTest {
         node.setScraperUp(false);
         pod.killProcess().delete();
         expectAfter(1_000, 0);
-        expectAfter(1, 1);
+        expectAfter(65, 0);
+        expectAfter(10, 1);
+        node.setScraperUp(true);
         expectAfter(595, 1);
         expectAfter(10);
     }

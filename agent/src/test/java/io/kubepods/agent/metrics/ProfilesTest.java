@@ -289,17 +289,20 @@ class ProfilesTest {
             node.removeMemoryTroubleAndDrift();
             Count usual = count(node, "without them");
             int killCounters = 2 * 110;
-            assertTrue(usual.essential < 10 * 220, usual::toString);
             int alerts = 2 * 110; // one container of each pod has an alert, and a value to set
+            assertTrue(usual.essential < 12 * 220, usual::toString);
             assertEquals(1, byManual("full") / (usual.full - alerts), 0.05);
             assertEquals(1, byManual("lean") / (usual.lean - alerts), 0.05);
             assertEquals(1, byManual("alerts") / (usual.alerts - alerts), 0.05);
             assertEquals(1, byManual("essential") / (usual.essential - alerts), 0.05);
             int delays = 110;
-            assertTrue(troubled.alerts <= 4_600 + delays + alerts, troubled::toString);
+            int zerosOfOoms = 110;
+            int peaksRequestsAndPressure = 4 * 220;
+            assertTrue(troubled.alerts <= 4_600 + delays + alerts + zerosOfOoms, troubled::toString);
             assertTrue(
-                    usual.lean <= 9_000 + killCounters + delays + alerts && usual.lean + usual.leanCadvisor < 13_500,
+                    usual.lean <= 9_000 + killCounters + delays + alerts + zerosOfOoms + peaksRequestsAndPressure,
                     usual::toString);
+            assertTrue(usual.leanCadvisor < 3_500, usual::toString);
         }
     }
 

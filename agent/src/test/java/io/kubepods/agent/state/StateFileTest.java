@@ -18,6 +18,7 @@ import io.kubepods.ends.oom.log.OomMemory;
 import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.Gap;
+import io.kubepods.model.kubelet.SavedPod;
 import io.kubepods.model.kubelet.Workload;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -64,7 +65,15 @@ class StateFileTest {
                                     Map.of("pod_limit", 2L),
                                     new OomState.Instance("id", "shop/api:1"),
                                     Map.of("pod_limit", Instant.parse("2026-03-01T10:00:00.123Z")))),
-                    Map.of("0a1b2c", new OomState.Counts(1, Map.of("unknown", 1L), null, null)))),
+                    Map.of("0a1b2c", new OomState.Counts(1, Map.of("unknown", 1L), null, null)),
+                    new SavedPod(
+                            new Workload("StatefulSet", "order-api"),
+                            Map.of("team", "orders"),
+                            false,
+                            List.of("throttled"),
+                            List.of(),
+                            List.of(new SavedPod.Container("api", false, new SavedPod.Memory(-1, 4096))),
+                            new SavedPod.Memory(4096, 8192)))),
             Map.of("/kubepods.slice", new OomState.Counts(9, Map.of("node", 1L, "pod_limit", 2L), null, null)),
             List.of(
                     incident(new OomKill(

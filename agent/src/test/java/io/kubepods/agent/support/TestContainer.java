@@ -245,6 +245,13 @@ public final class TestContainer {
         startAgain();
     }
 
+    /** Starts the next instance while a process of this one hangs. */
+    public void restartAndLeaveCgroup() {
+        end(137, "Error");
+        lastState = state;
+        startAgain();
+    }
+
     /** Ends this instance, and waits in CrashLoopBackOff until {@link #startAgain}. */
     public void backOff(int code, String reason) {
         stop(code, reason);

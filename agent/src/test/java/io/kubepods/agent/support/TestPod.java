@@ -27,6 +27,7 @@ public final class TestPod {
     private final Map<String, String> annotations = new TreeMap<>();
     private int generation = 1;
     private String phase;
+    private String labels = "";
 
     TestPod(AlertNode host, String namespace, String name, String kind) {
         this.host = host;
@@ -62,6 +63,12 @@ public final class TestPod {
 
     public TestPod withMemoryLimitIn(String variable) {
         main.variables = "{name: " + variable + ", valueFrom: {resourceFieldRef: {resource: limits.memory}}}";
+        return this;
+    }
+
+    /** Sets the label team of a pod that has not started yet. */
+    public TestPod withTeam(String team) {
+        labels = "team: " + team;
         return this;
     }
 
@@ -184,6 +191,12 @@ public final class TestPod {
         host.remove(read("deletionTimestamp: '" + host.node.clock.instant() + "',"));
     }
 
+    /** Deletes it from the API, but leaves its cgroups. */
+    public void deleteByForce() {
+        host.running.remove(this);
+        delete();
+    }
+
     void work() {
         containers.forEach(TestContainer::work);
     }
@@ -208,7 +221,7 @@ public final class TestPod {
     private Pod read(String metadata) {
         boolean isJob = kind.endsWith("Job") || kind.isEmpty();
         return ApiPods.read("""
-                {metadata: {namespace: %s, name: %s, uid: %s, %s generation: %d, annotations: %s,
+                {metadata: {namespace: %s, name: %s, uid: %s, %s generation: %d, annotations: %s, labels: {%s},
                    ownerReferences: [{apiVersion: %s/v1, kind: '%s', name: %s, controller: true}]},
                  spec: {restartPolicy: %s, containers: %s},
                  status: {%s, startTime: '%s', containerStatuses: %s}}""".formatted(
@@ -218,6 +231,7 @@ public final class TestPod {
                         metadata,
                         generation,
                         JsonMapper.shared().writeValueAsString(annotations),
+                        labels,
                         isJob ? "batch" : "apps",
                         kind,
                         name.replaceFirst("-\\w+$", ""),

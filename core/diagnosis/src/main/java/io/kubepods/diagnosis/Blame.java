@@ -2,11 +2,11 @@ package io.kubepods.diagnosis;
 
 import static java.util.Objects.requireNonNull;
 
+import io.kubepods.measure.Clients;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.measure.node.Consumption;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.Resources;
-import io.kubepods.sizing.Clients;
 import io.kubepods.sizing.CpuBlame;
 import io.kubepods.sizing.CulpritValues;
 import io.kubepods.sizing.ResourceSetting;

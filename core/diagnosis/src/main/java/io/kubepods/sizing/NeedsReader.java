@@ -7,6 +7,7 @@ import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.linux.procfs.RuntimeFinder;
+import io.kubepods.measure.Clients;
 import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.needs.AdviceSettings;
 import io.kubepods.measure.needs.Basis;

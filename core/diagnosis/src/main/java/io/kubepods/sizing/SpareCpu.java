@@ -2,6 +2,7 @@ package io.kubepods.sizing;
 
 import static io.kubepods.measure.needs.Resource.CPU;
 
+import io.kubepods.measure.Clients;
 import io.kubepods.measure.needs.Basis;
 import io.kubepods.measure.needs.Needs;
 import io.kubepods.measure.needs.Needs.Need;

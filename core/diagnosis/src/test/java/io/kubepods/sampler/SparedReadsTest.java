@@ -294,7 +294,10 @@ class SparedReadsTest extends DiagnosedScenario {
             }
         }
         assertEquals(10, node.readsOf(CONTAINER, "memory.stat"));
-        assertEquals(20, node.readsOf(CONTAINER, "memory.current"));
+        assertEquals(
+                10 * 15 + 20,
+                node.readsOf(CONTAINER, "memory.current"),
+                "each tick reads it for the highest working set");
     }
 
     @Test

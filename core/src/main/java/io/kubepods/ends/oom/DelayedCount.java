@@ -1,31 +1,46 @@
 package io.kubepods.ends.oom;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
- * One series of kubepods_ooms_total. Prometheus sees an increase only between two samples of a series. So a series holds its first value
- * until the scrapers have stored it, and only then follows the count.
+ * One series of kubepods_ooms_total. Prometheus sees an increase only between two samples of a series. So a series <i>holds</i> its value
+ * until the scrapers have a recent sample, and only then follows the count. It does so in three cases:
  *
- * <p>The first value of a new series is 0. After a restart of the agent, it is the last value of the previous agent. That value is held too,
- * because the previous sample may be too old for a query's range, or have another label {@code instance}.
+ * <ul>
+ *   <li>It is new, and holds 0.
+ *   <li>The agent has restarted. The previous sample may be too old for a query's range, or have another label {@code instance}.
+ *   <li>The scrapes have a gap, so the previous sample is too old.
+ * </ul>
  */
 public final class DelayedCount {
     /** Enough for each scraper with an interval of up to 60 s. */
     private static final long HOLD_NANOS = TimeUnit.SECONDS.toNanos(70);
 
-    /** A series stays this long after its pod is gone and its last OOM is shown. */
+    /** A series with OOMs stays this long after its pod is gone and its count was scraped. */
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /** A series without OOMs stays this long after its pod is gone, because a last OOM may still wait for its names. */
+    private static final long ZERO_KEPT_NANOS = PodOoms.NAMEABLE_NANOS + TimeUnit.SECONDS.toNanos(10);
 
     private final ScrapedOoms.Key key;
     private String podUid;
+
+    /** The pods whose spec has this container with a memory limit. Two pods can have one name. */
+    private int podsWithLimit;
+
+    // scraped <= shown <= count
     private long count;
     private long shown;
+    private long scraped;
 
     private State state = State.NEW;
     private long heldSince;
+    private boolean hasTicked;
     private long lastNeededAt;
 
     private enum State {
+        /** The hold begins in the next tick. */
         NEW,
         AWAITING_SCRAPE,
         SCRAPED
@@ -48,6 +63,7 @@ public final class DelayedCount {
         podUid = saved.podUid;
         count = saved.count;
         shown = saved.shown;
+        scraped = saved.shown;
     }
 
     public ScrapedOoms.Key key() {
@@ -64,36 +80,58 @@ public final class DelayedCount {
         return podUid;
     }
 
+    void addPod() {
+        podsWithLimit++;
+    }
+
+    void removePod() {
+        podsWithLimit--;
+    }
+
     void increment(String uid) {
+        if (count == 0 && state == State.AWAITING_SCRAPE) {
+            state = State.NEW; // the profile verdicts exports the series only from now on
+        }
         podUid = uid;
         count++;
     }
 
     void markScraped() {
+        scraped = shown;
         if (state == State.AWAITING_SCRAPE) {
             state = State.SCRAPED;
         }
     }
 
-    /** Returns true if the value to export has risen. */
-    boolean tick(boolean podExists, long now) {
+    /** Goes back to the last value that a scrape has seen, and begins a new hold. */
+    void holdAgain() {
+        shown = scraped;
+        state = State.NEW;
+    }
+
+    /** Forgets the OOMs. Prometheus takes that for a reset. */
+    void reset() {
+        count = 0;
+        scraped = 0;
+        holdAgain();
+    }
+
+    void tick(Predicate<String> podExists, long now) {
+        if (podsWithLimit > 0 || scraped < count || (count > 0 && podExists.test(podUid)) || !hasTicked) {
+            lastNeededAt = now;
+        }
+        hasTicked = true;
         if (state == State.NEW) {
             state = State.AWAITING_SCRAPE;
             heldSince = now;
-            lastNeededAt = now;
         }
-        if (podExists || shown < count) {
-            lastNeededAt = now;
-        }
-        boolean rises = shown < count && state == State.SCRAPED && now - heldSince >= HOLD_NANOS;
-        if (rises) {
+        if (state == State.SCRAPED && now - heldSince >= HOLD_NANOS) {
             shown = count;
         }
-        return rises;
     }
 
     boolean hasExpired(long now) {
-        return now - lastNeededAt >= KEPT_NANOS;
+        return now - lastNeededAt >= (count == 0 ? ZERO_KEPT_NANOS : KEPT_NANOS);
     }
 
     Saved save() {

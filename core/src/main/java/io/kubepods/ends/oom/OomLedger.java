@@ -7,7 +7,6 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.node.SliceState;
-import io.kubepods.model.kubelet.PodSource;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,7 @@ public final class OomLedger {
 
     private final OomChanges changes = new OomChanges();
     private final OomTotals totals = new OomTotals(changes);
-    private final PodSource source;
+    private final PodsWithSaved source;
     private final OomHistory history;
     private final TrackedCgroups cgroups;
     private final OomAttribution attribution;
@@ -39,7 +38,7 @@ public final class OomLedger {
     /** Null except in the ticks that record the kills from while the agent was down. */
     private @Nullable Downtime downtime;
 
-    public OomLedger(OomHistory history, PodSource source) {
+    public OomLedger(OomHistory history, PodsWithSaved source) {
         this.history = history;
         this.source = source;
         cgroups = new TrackedCgroups(totals, changes, source);
@@ -73,13 +72,14 @@ public final class OomLedger {
         cgroups.endTick(now);
         history.endTick();
         totals.endTick(source, now);
+        source.forgetAllExcept(totals);
         if (scraped.tick(now)) {
             changes.markUnsaved();
         }
     }
 
     private void tickPodOrSlice(CgroupOomCounters parent) {
-        if (parent.isSlice()) { // its kills need no container, so they do not wait
+        if (parent.isSlice() && parent.kills.wasEverRead()) { // its kills need no container, so they do not wait
             parent.owner.ownCounts().addKills(parent.kills.unrecorded());
             parent.kills.markAllRecorded();
         }
@@ -162,6 +162,10 @@ public final class OomLedger {
         if (!hasStarted()) {
             changes.markUnsaved();
             if (saved != null) {
+                saved.pods().stream()
+                        .filter(pod -> !totals.hasCgroup(pod.uid()))
+                        .forEach(source::addDeleted);
+                totals.updateNamesOfDeleted(source);
                 saved.addRemoved(cgroups);
             }
         }
@@ -194,6 +198,7 @@ public final class OomLedger {
     /** Looks up the names of the changed pods. Counts that were kept under a container's id move to its name. */
     public void updateNames(List<PodState> changed) {
         cgroups.updateNames(changed);
+        changed.forEach(scraped::podChanged);
     }
 
     /** Returns true after the first tick. That tick must find all cgroups. A cgroup that it misses would count as removed, and later as new. */

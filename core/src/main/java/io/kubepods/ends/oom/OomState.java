@@ -2,6 +2,7 @@ package io.kubepods.ends.oom;
 
 import io.kubepods.ends.oom.log.OomLogReader;
 import io.kubepods.model.Gap;
+import io.kubepods.model.kubelet.SavedPod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -216,6 +217,7 @@ public record OomState(
      * @param unattributed counts that cannot be assigned to a container
      * @param containers counts by container name
      * @param nameless counts by container id, of containers that may still get a name
+     * @param description null if the API had not named the pod, and in the state of an older version
      */
     public record Pod(
             String uid,
@@ -223,7 +225,8 @@ public record OomState(
             String name,
             Counts unattributed,
             Map<String, Counts> containers,
-            Map<String, Counts> nameless) {
+            Map<String, Counts> nameless,
+            @Nullable SavedPod description) {
         public Pod {
             containers = Map.copyOf(containers);
             nameless = Map.copyOf(nameless);

@@ -216,6 +216,11 @@ public final class OomTotals {
         return slices;
     }
 
+    /** False if the kernel counts no OOM kills, because its memory controller is off. */
+    public boolean isCounting() {
+        return slices.stream().anyMatch(slice -> slice.counts.kills() != Value.ABSENT);
+    }
+
     /** Updates which counts are exported under which name. The lists stay the same objects as long as the names do. */
     void updateSeries(List<SliceState> shownSlices, List<CgroupOomCounters> containerCounters) {
         Set<OomSeries> series = new LinkedHashSet<>(); // pods of the same name have the same series
@@ -256,6 +261,10 @@ public final class OomTotals {
             allPods.add(pod);
         }
         return pod;
+    }
+
+    boolean hasPod(String uid) {
+        return podsByUid.containsKey(uid);
     }
 
     boolean hasCgroup(String podUid) {

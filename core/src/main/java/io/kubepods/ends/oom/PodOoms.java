@@ -4,6 +4,7 @@ import io.kubepods.ends.oom.OomTotals.Counts;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.SavedPod;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,8 @@ final class PodOoms {
     /** The uid until the API has named the pod. */
     private String name;
 
-    /** {@link PodSpec#NONE} until the API has shown it. */
-    private PodSpec spec = PodSpec.NONE;
+    /** Null until the API has shown it. */
+    private @Nullable Pod fromApi;
 
     /** The number of tracked cgroups of the pod and its containers. A pod without cgroups is deleted. */
     private int cgroups;
@@ -69,7 +70,7 @@ final class PodOoms {
     }
 
     PodSpec spec() {
-        return spec;
+        return fromApi == null ? PodSpec.NONE : fromApi.info().spec();
     }
 
     void cgroupAdded() {
@@ -119,7 +120,7 @@ final class PodOoms {
     void updateName(PodSource source, List<PodOoms> all) {
         Pod found = source.find(uid);
         if (found != null) {
-            spec = found.info().spec();
+            fromApi = found;
             setName(found.namespace(), found.name(), all);
         }
     }
@@ -200,7 +201,13 @@ final class PodOoms {
         Map<String, OomState.Counts> left = new LinkedHashMap<>();
         nameless.forEach((id, one) -> left.put(id, one.counts.save()));
         return new OomState.Pod(
-                uid, namespace, name, isFirst ? unattributed.save() : OomState.Counts.NONE, containers, left);
+                uid,
+                namespace,
+                name,
+                isFirst ? unattributed.save() : OomState.Counts.NONE,
+                containers,
+                left,
+                fromApi == null ? null : SavedPod.of(fromApi));
     }
 
     void restore(OomState.Pod saved, long now, List<PodOoms> all) {

@@ -11,12 +11,14 @@ import java.util.Objects;
 final class SavedCgroups {
     private final Map<OomState.Identity, OomState.Account> accounts = new LinkedHashMap<>();
     private final List<Long> partlyRead;
+    private List<OomState.Pod> pods;
 
     SavedCgroups(OomState state) {
         for (OomState.Account account : state.allAccounts()) {
             accounts.put(new OomState.Identity(account.id(), account.podUid(), account.containerId()), account);
         }
         partlyRead = Objects.requireNonNullElse(state.partlyRead(), List.of());
+        pods = state.pods();
     }
 
     /** Continues the counters of a cgroup that the first tick has found. */
@@ -31,6 +33,10 @@ final class SavedCgroups {
         } else if (parent != null && !partlyRead.contains(parent.id())) {
             counters.firstRead.createdDuringDowntime();
         }
+    }
+
+    List<OomState.Pod> pods() {
+        return pods;
     }
 
     boolean hasPod(String uid) {
@@ -66,5 +72,6 @@ final class SavedCgroups {
             }
         }
         accounts.clear();
+        pods = List.of();
     }
 }

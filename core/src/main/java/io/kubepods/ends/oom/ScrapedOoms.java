@@ -1,13 +1,17 @@
 package io.kubepods.ends.oom;
 
+import io.kubepods.measure.node.PodState;
 import io.kubepods.model.FairShare;
+import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.Workload;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>It waits until the API has named its pod and container, for at most 60 s. It can never move to another series later, because
  *       Prometheus would count it again there.
  *   <li>It is counted in the {@link DelayedCount} with these names.
- *   <li>That series shows it. A new series first stays at 0 for 70 s and at least one scrape, so that Prometheus sees the increase.
+ *   <li>That series shows it, once the scrapers have a sample of its earlier value.
  * </ol>
+ *
+ * <p>Each container with a memory limit has a series at 0 from its start, so that its first kill at that limit need not wait.
  */
 public final class ScrapedOoms {
     static final int MAX_SERIES = 500;
@@ -34,11 +40,21 @@ public final class ScrapedOoms {
     /** The OOMs that wait for their names. */
     private final List<Waiting> waiting = new ArrayList<>();
 
-    /** The series with the newest OOM comes first. */
-    private final List<DelayedCount> series = new ArrayList<>();
+    private final Map<Key, DelayedCount> byKey = new HashMap<>();
 
-    /** A copy of {@link #series} for scrapes. */
-    private List<DelayedCount> exported = List.of();
+    /** The same series, as a list that a tick can walk without allocating an iterator. */
+    private final List<DelayedCount> all = new ArrayList<>();
+
+    /** The series that have an OOM. The one with the newest OOM comes first. */
+    private final List<DelayedCount> withOoms = new ArrayList<>();
+
+    /** The series of each pod's containers that have a memory limit, by the pod's uid. */
+    private final Map<String, List<DelayedCount>> byPod = new HashMap<>();
+
+    private final ScrapeGaps gaps = new ScrapeGaps();
+
+    /** Copies for scrapes; null after a change. */
+    private @Nullable Exported exported;
 
     private long dropped;
 
@@ -62,10 +78,34 @@ public final class ScrapedOoms {
 
     private record Waiting(Uncounted oom, long since) {}
 
+    private record Exported(List<DelayedCount> all, List<DelayedCount> withOoms) {}
+
     /** @param podExists tests by its uid whether a pod still has a cgroup */
     ScrapedOoms(PodSource pods, Predicate<String> podExists) {
         this.pods = pods;
         this.podExists = podExists;
+    }
+
+    /** Gives a series to each of the pod's containers that has a memory limit. Call also after the pod's last cgroup was deleted. */
+    void podChanged(PodState state) {
+        Objects.requireNonNullElse(byPod.remove(state.uid()), List.<DelayedCount>of())
+                .forEach(DelayedCount::removePod);
+        Pod pod = state.fromApi();
+        if (pod != null && !state.isEmpty()) {
+            List<DelayedCount> counts = pod.info()
+                    .spec()
+                    .allContainers()
+                    .filter(container -> canReachOwnLimit(pod, container))
+                    .map(container -> series(key(pod, container.name(), OomCause.CONTAINER_LIMIT.label())))
+                    .toList();
+            counts.forEach(DelayedCount::addPod);
+            byPod.put(state.uid(), counts);
+        }
+    }
+
+    private static boolean canReachOwnLimit(Pod pod, ContainerSpec container) {
+        boolean runsOnce = !container.sidecar() && !pod.info().spec().isMain(container.name());
+        return container.resources().limits().hasMemory() && !(runsOnce && pod.hasSucceeded(container.name()));
     }
 
     /** Lets an OOM wait for its names. If the API has them, the same tick counts it. */
@@ -83,13 +123,14 @@ public final class ScrapedOoms {
 
     /** Returns true if the state has changed, and must be saved. */
     boolean tick(long now) {
-        boolean hasChanged = countNamedOoms(now);
-        hasChanged |= tickSeries(now);
-        if (hasChanged) {
-            dropped += FAIR.trim(series, MAX_SERIES).size();
-            exported = List.copyOf(series);
+        gaps.tick(now);
+        boolean hasCounted = countNamedOoms(now);
+        if (hasCounted) {
+            List<DelayedCount> surplus = FAIR.trim(withOoms, MAX_SERIES);
+            surplus.forEach(DelayedCount::reset);
+            dropped += surplus.size();
         }
-        return hasChanged;
+        return tickSeries(now) || hasCounted;
     }
 
     /** Counts each OOM that has its names, or has waited long enough. Returns true if there was one. */
@@ -98,8 +139,8 @@ public final class ScrapedOoms {
             return false; // a steady tick must not allocate an iterator
         }
         boolean hasCounted = false;
-        for (Iterator<Waiting> all = waiting.iterator(); all.hasNext(); ) {
-            Waiting next = all.next();
+        for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
+            Waiting next = each.next();
             Uncounted oom = next.oom;
             Pod pod = pods.find(oom.podUid);
             Key key = pod == null ? oom.key : keyFromApi(oom, pod);
@@ -107,7 +148,7 @@ public final class ScrapedOoms {
             boolean lacksContainer = key.container.isEmpty() && !oom.containerId.isEmpty();
             if ((!lacksPod && !lacksContainer) || now - next.since >= PodOoms.NAMEABLE_NANOS) {
                 count(key, oom.podUid);
-                all.remove();
+                each.remove();
                 hasCounted = true;
             }
         }
@@ -115,21 +156,28 @@ public final class ScrapedOoms {
     }
 
     private void count(Key key, String podUid) {
-        DelayedCount count = Objects.requireNonNullElseGet(find(key), () -> new DelayedCount(key));
+        DelayedCount count = series(key);
         count.increment(podUid);
-        series.remove(count);
-        series.add(0, count);
+        withOoms.remove(count);
+        withOoms.add(0, count);
+        exported = null;
     }
 
-    /** Lets the series rise, and removes expired ones. Returns true if one has risen or expired. */
+    /** Lets the series rise, and removes expired ones. Returns true if one with OOMs has changed. */
     private boolean tickSeries(long now) {
         boolean hasChanged = false;
-        for (int i = series.size() - 1; i >= 0; i--) {
-            DelayedCount count = series.get(i);
-            hasChanged |= count.tick(podExists.test(count.podUid()), now);
+        for (int i = all.size() - 1; i >= 0; i--) {
+            DelayedCount count = all.get(i);
+            long before = count.shown();
+            if (gaps.needsHold()) {
+                count.holdAgain();
+            }
+            count.tick(podExists, now);
+            hasChanged |= count.shown() != before;
             if (count.hasExpired(now)) {
-                series.remove(i);
-                hasChanged = true;
+                byKey.remove(all.remove(i).key());
+                hasChanged |= withOoms.remove(count);
+                exported = null;
             }
         }
         return hasChanged;
@@ -137,25 +185,39 @@ public final class ScrapedOoms {
 
     private static Key keyFromApi(Uncounted oom, Pod pod) {
         String container = oom.containerId.isEmpty() ? oom.key.container : pod.nameOf(oom.containerId);
-        return new Key(
-                pod.namespace(),
-                Owner.of(pod).workload(),
-                pod.name(),
-                Objects.requireNonNullElse(container, ""),
-                oom.key.cause);
+        return key(pod, Objects.requireNonNullElse(container, ""), oom.key.cause);
     }
 
-    private @Nullable DelayedCount find(Key key) {
-        return series.stream()
-                .filter(each -> each.key().equals(key))
-                .findFirst()
-                .orElse(null);
+    private static Key key(Pod pod, String container, String cause) {
+        return new Key(pod.namespace(), Owner.of(pod).workload(), pod.name(), container, cause);
     }
 
-    /** Returns the series for a scrape, and notes that it has seen them. The list stays the same object until a series changes. */
-    public List<DelayedCount> scrape() {
-        exported.forEach(DelayedCount::markScraped);
-        return exported;
+    /** Returns the series with these labels, a new one if there is none. */
+    private DelayedCount series(Key key) {
+        DelayedCount known = byKey.get(key);
+        return known != null ? known : addSeries(new DelayedCount(key));
+    }
+
+    private DelayedCount addSeries(DelayedCount count) {
+        byKey.put(count.key(), count);
+        all.add(count);
+        exported = null;
+        return count;
+    }
+
+    /**
+     * Returns the series for a scrape, and notes that it has seen them. The list stays the same object until a series comes or goes.
+     *
+     * @param withZeros false to leave out the series that have no OOM
+     */
+    public List<DelayedCount> scrape(boolean withZeros) {
+        if (exported == null) {
+            exported = new Exported(List.copyOf(all), List.copyOf(withOoms));
+        }
+        List<DelayedCount> seen = withZeros ? exported.all : exported.withOoms;
+        seen.forEach(DelayedCount::markScraped);
+        gaps.scraped();
+        return seen;
     }
 
     /** The number of series that were dropped because there were too many. */
@@ -166,21 +228,20 @@ public final class ScrapedOoms {
     /** Returns null if there is nothing to save. */
     @Nullable
     Saved save() {
-        if (series.isEmpty() && waiting.isEmpty()) {
+        if (withOoms.isEmpty() && waiting.isEmpty()) {
             return null;
         }
         return new Saved(
-                series.stream().map(DelayedCount::save).toList(),
+                withOoms.stream().map(DelayedCount::save).toList(),
                 waiting.stream().map(Waiting::oom).toList());
     }
 
     void restore(Saved saved, long now) {
         for (DelayedCount.Saved each : saved.series) {
-            if (find(each.key()) == null) {
-                series.add(new DelayedCount(each));
+            if (!byKey.containsKey(each.key())) {
+                withOoms.add(addSeries(new DelayedCount(each)));
             }
         }
         saved.uncounted.forEach(oom -> waiting.add(new Waiting(oom, now)));
-        exported = List.copyOf(series);
     }
 }

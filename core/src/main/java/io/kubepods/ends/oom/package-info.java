@@ -13,10 +13,9 @@
  * <pre>
  * tick   oom_kill of     state of             exported for api      kubepods_ooms_total
  *        pod    api      pod       api        kills   incidents
- * 100    0      0        COMPLETE  COMPLETE   0       0             no series
- * 101    2      0        WAITING   REMOVED    0       0             no series
- * 102    2      2        COMPLETE  FINISHED   2       1             0
- * 172    2               COMPLETE             2       1             1
+ * 100    0      0        COMPLETE  COMPLETE   0       0             0
+ * 101    2      0        WAITING   REMOVED    0       0             0
+ * 102    2      2        COMPLETE  FINISHED   2       1             1
  * </pre>
  *
  * <ul>
@@ -25,7 +24,7 @@
  *   <li>Tick 102: the pod's counters have not risen again. They have 2 kills, 1 group kill and 1 OOM event that no child explains.
  *       {@link OomAttribution} adds these to api, the only removed container. {@link OomLedger} records them as one incident, and
  *       {@link OomLimit} finds its cause. The ledger then forgets api. The pod remembers that its 2 kills are explained.
- *   <li>Tick 172: {@link ScrapedOoms} has shown the new series at 0 for 70 s, and a scrape has seen it. Now it rises.
+ *       {@link ScrapedOoms} lets the series rise at once, because scrapes have long seen its 0.
  * </ul>
  *
  * <p>Objects with state are only used by the thread that holds the sampler's lock.

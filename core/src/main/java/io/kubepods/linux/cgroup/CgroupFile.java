@@ -20,7 +20,7 @@ public enum CgroupFile {
     /** 1 to 10,000; 0 while cpu.idle is 1. */
     CPU_WEIGHT("cpu.weight", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
     /** In bytes, as all memory.* files with a single value. */
-    MEMORY_CURRENT("memory.current", Use.EVERY_SCRAPE, RereadWhen.ALWAYS, SingleValue::new),
+    MEMORY_CURRENT("memory.current", Use.EVERY_TICK, RereadWhen.ALWAYS, SingleValue::new),
     /** Since 5.19. */
     MEMORY_PEAK("memory.peak", Use.EVERY_SCRAPE, RereadWhen.ALWAYS, SingleValue::new),
     MEMORY_MAX("memory.max", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),

@@ -40,6 +40,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     private final String id;
     private final ContainerCpu cpu;
     private final ContainerThrottling throttling = new ContainerThrottling(this);
+    private final WorkingSetPeak workingSetPeak = new WorkingSetPeak();
     private final MinorFaults minorFaults = new MinorFaults();
     private final RuntimeState runtime = new RuntimeState();
     private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
@@ -47,6 +48,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
 
     private Pod.@Nullable Container container;
     private boolean isShown;
+    private boolean wasReplaced;
 
     private @Nullable InitProcess init;
     private long processCount = Value.ABSENT;
@@ -162,6 +164,16 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         isShown = value;
     }
 
+    /** True if a newer instance with its name is or was there, although this cgroup still exists. */
+    boolean isReplaced() {
+        Pod named = pod.fromApi();
+        return wasReplaced || (!isCurrent() && named != null && named.hasCurrent(name()));
+    }
+
+    void markReplaced() {
+        wasReplaced = true;
+    }
+
     /** Looks up the name again. Returns true if anything has changed. */
     boolean rename() {
         Pod named = pod.fromApi();
@@ -212,6 +224,10 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         Cgroup ofPod = cgroup.parent();
         Cgroup above = ofPod == null ? null : ofPod.parent();
         return above != null && !Double.isNaN(above.leastCpuLimit());
+    }
+
+    public WorkingSetPeak workingSetPeak() {
+        return workingSetPeak;
     }
 
     public long minorFaults() {

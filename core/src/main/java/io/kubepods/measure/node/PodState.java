@@ -41,6 +41,7 @@ public final class PodState implements AuditedPod {
 
     private @Nullable Pod pod;
     private boolean isShown;
+    private boolean wasReplaced;
     private int revision;
     private int evictionRank;
     private DiskSpace diskSpace = DiskSpace.OFF;
@@ -66,6 +67,15 @@ public final class PodState implements AuditedPod {
     void setShown(boolean value) {
         isShown = value;
         revision++;
+    }
+
+    /** True if a newer pod with its name is or was there, although its cgroup still exists. */
+    boolean isReplaced() {
+        return wasReplaced;
+    }
+
+    void markReplaced() {
+        wasReplaced = true;
     }
 
     /** The namespace; "" if the API has not named the pod yet. */

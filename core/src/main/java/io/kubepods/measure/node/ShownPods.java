@@ -8,13 +8,14 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which pods and containers are exported, so that no two series have the same labels. A change affects only the pods of one name.
  * The lists are made when they are first needed after a change.
+ *
+ * <p>A series never goes back to an older pod or container whose cgroup has stayed. Prometheus would add that one's whole counters again.
  */
 final class ShownPods {
     private static final Comparator<PodState> BY_AGE = Comparator.comparingLong(ShownPods::id);
@@ -100,24 +101,38 @@ final class ShownPods {
     }
 
     private static void choose(List<PodState> sameName, List<PodState> changed) {
-        PodState newest = null;
-        Map<String, ContainerState> containers = new HashMap<>();
+        choosePod(sameName);
+        chooseContainers(sameName);
+        changed.addAll(sameName);
+    }
+
+    private static void choosePod(List<PodState> sameName) {
+        List<PodState> candidates = sameName.stream()
+                .filter(pod -> pod.cgroup() != null && !pod.isReplaced())
+                .toList();
+        PodState newest = candidates.stream().max(BY_AGE).orElse(null);
+        candidates.stream().filter(pod -> pod != newest).forEach(PodState::markReplaced);
+        sameName.forEach(pod -> pod.setShown(pod == newest));
+    }
+
+    private static void chooseContainers(List<PodState> sameName) {
+        Map<String, ContainerState> newest = new HashMap<>();
         for (PodState pod : sameName) {
-            if (pod.cgroup() != null && (newest == null || id(pod) > id(newest))) {
-                newest = pod;
-            }
             for (ContainerState container : pod.containers()) {
                 container.setShown(false);
-                if (!container.isSandbox() && !container.isStarting()) {
-                    containers.merge(container.name(), container, BinaryOperator.maxBy(BY_USE));
+                if (!container.isSandbox() && !container.isStarting() && !container.isReplaced()) {
+                    newest.merge(container.name(), container, ShownPods::replaceOlder);
                 }
             }
         }
-        for (PodState pod : sameName) {
-            pod.setShown(pod == newest);
-        }
-        containers.values().forEach(container -> container.setShown(true));
-        changed.addAll(sameName);
+        newest.values().forEach(container -> container.setShown(true));
+    }
+
+    /** Returns the newer container. */
+    private static ContainerState replaceOlder(ContainerState one, ContainerState other) {
+        boolean isOneNewer = BY_USE.compare(one, other) >= 0;
+        (isOneNewer ? other : one).markReplaced();
+        return isOneNewer ? one : other;
     }
 
     private static long id(PodState pod) {

@@ -6,8 +6,10 @@ import java.util.Set;
 public enum Extra {
     /** The memory of the containers' processes, for the order of OOM kills. */
     PROCESSES,
-    /** cpu.pressure and io.pressure of containers. Contention has its own reads. */
-    PRESSURE,
+    /** cpu.pressure of containers. Contention has its own reads. */
+    CPU_PRESSURE,
+    /** io.pressure of containers. */
+    IO_PRESSURE,
     SWAP_EVENTS,
     /** memory.stat of sandboxes, for the memory that belongs to no container. */
     SANDBOX_MEMORY,
@@ -25,8 +27,9 @@ public enum Extra {
     LIMITS;
 
     /** What the node's page and the commands show. */
-    public static final Set<Extra> OF_REPORTS = Set.of(PROCESSES, PRESSURE, SANDBOX_MEMORY);
+    public static final Set<Extra> OF_REPORTS = Set.of(PROCESSES, CPU_PRESSURE, IO_PRESSURE, SANDBOX_MEMORY);
 
     /** What all checks need. */
-    public static final Set<Extra> OF_DIAGNOSIS = Set.of(PROCESSES, PRESSURE, SANDBOX_MEMORY, CONNECTIONS, LIMITS);
+    public static final Set<Extra> OF_DIAGNOSIS =
+            Set.of(PROCESSES, CPU_PRESSURE, IO_PRESSURE, SANDBOX_MEMORY, CONNECTIONS, LIMITS);
 }

@@ -13,7 +13,7 @@ import java.util.List;
 final class ExtraReader {
     private static final CgroupFile[] ALL = ScrapeReader.allExcept(CgroupFile.IO_STAT);
     private static final CgroupFile[] DISKS = {CgroupFile.IO_STAT};
-    private static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE};
+    private static final CgroupFile[] CPU_PRESSURE = {CgroupFile.CPU_PRESSURE};
     private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
     private static final CgroupFile[] SWAP_EVENTS = {CgroupFile.MEMORY_SWAP_EVENTS};
     private static final CgroupFile[] MEMORY = {CgroupFile.MEMORY_STAT};
@@ -51,8 +51,12 @@ final class ExtraReader {
         this.system = system;
     }
 
-    void pressure(long now) {
-        readContainers(PRESSURE, now);
+    void cpuPressure(long now) {
+        readContainers(CPU_PRESSURE, now);
+    }
+
+    void ioPressure(long now) {
+        readContainers(IO_PRESSURE, now);
     }
 
     void ioPressureWithoutHistory(List<ContainerState> containers, long now) {

@@ -35,6 +35,7 @@ public final class Readers {
     private final PeriodSampler periods;
     private final WaitsReader waits;
     private final MemoryReader memories;
+    private final WorkingSetReader workingSets;
     private final LimitsReader limits;
     private final HostReader host;
     private final InitProcessReader processes;
@@ -67,6 +68,7 @@ public final class Readers {
         cpu = new CpuSchedule(cgroups, new CpuPressureReader(cgroups, shortages, services, model.cpuUsers));
         periods = new PeriodSampler(cgroups);
         memories = new MemoryReader(cgroups);
+        workingSets = new WorkingSetReader(cgroups);
         waits = new WaitsReader(model, cgroups, memories);
         doesAnyWaitForIo = waits::doesAnyWaitForIo;
         limits = new LimitsReader(posix, values, directories, procfs);
@@ -90,6 +92,9 @@ public final class Readers {
         tree.watches().drainWritten(limitWritten);
         events.tick(now);
         cpu.tick(now, host.waitingByStealTime());
+        for (int i = 0; i < model.containers().size(); i++) {
+            workingSets.read(model.containers().get(i), now);
+        }
         waits.tick(now);
         host.tick(doesAnyWaitForIo, now);
         memories.tick(now);

@@ -4,6 +4,7 @@ import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.measure.limits.LimitsReader;
 import io.kubepods.measure.node.ContainerState;
@@ -166,11 +167,20 @@ public final class ScrapeReader {
         if (container.inner() != null) {
             exists &= reader.read(container.processes(), CONTAINER_FILES, now);
         }
-        container.throttling().updateFromAllQuotas();
+        addValues(container);
         if (container.hasOtherRole()) {
             model.invalidateNames(container.pod());
         }
         return exists;
+    }
+
+    /** Passes on the values that ticks also read, so that no series of this scrape is behind another. */
+    private void addValues(ContainerState container) {
+        CgroupSample sample = container.cgroup().sample();
+        container.throttling().updateFromAllQuotas();
+        container
+                .workingSetPeak()
+                .addStat(now, sample.single(CgroupFile.MEMORY_CURRENT), sample.memoryStat(MemoryStat.INACTIVE_FILE));
     }
 
     private void readLimitsAbove(Cgroup cgroup) {
@@ -192,7 +202,7 @@ public final class ScrapeReader {
             ContainerState container = containers.get(i);
             if (!container.isSandbox() && readAsSandbox.remove(container)) {
                 reader.read(container.cgroup(), CONTAINER_FILES, now);
-                container.throttling().updateFromAllQuotas();
+                addValues(container);
                 doneExtras.clear();
             }
         }
@@ -210,7 +220,8 @@ public final class ScrapeReader {
     private void read(Extra extra, long currentTime) {
         switch (extra) {
             case PROCESSES -> processes.rank(model.containers(), now);
-            case PRESSURE -> extras.pressure(now);
+            case CPU_PRESSURE -> extras.cpuPressure(now);
+            case IO_PRESSURE -> extras.ioPressure(now);
             case SWAP_EVENTS -> extras.swapEvents(now);
             case SANDBOX_MEMORY -> extras.sandboxMemory(model.containers(), now);
             case USAGE_OF_OTHER_CGROUPS -> extras.usageOfOthers(now);

@@ -61,6 +61,12 @@ public final class LimitDelays {
         return longest > 0 && window.hasThrottling() ? longest : Double.NaN;
     }
 
+    /** An upper bound of the delay, for a container that {@linkplain #isAtLimit does not catch up}; NaN during its start. */
+    public double boundSeconds() {
+        double longest = Math.max(own == null ? 0 : own.boundSeconds(), byPod == null ? 0 : byPod.boundSeconds());
+        return longest > 0 ? longest : Double.NaN;
+    }
+
     public @Nullable Delay own() {
         return own == null ? null : own.delay();
     }

@@ -91,6 +91,12 @@ public record Pod(
                 .orElse(0);
     }
 
+    /** True if the status has the id of a container's current instance. */
+    public boolean hasCurrent(String containerName) {
+        return containers.values().stream()
+                .anyMatch(each -> each.current() && each.name().equals(containerName));
+    }
+
     /** True if the current instance of a container has ended with exit code 0. */
     public boolean hasSucceeded(String containerName) {
         return containers.values().stream()

@@ -84,6 +84,15 @@ final class NodeLab {
                         .toList());
     }
 
+    /** Writes the README's query for OOM kills to the file query in {@link #share}. */
+    void shareOomQuery() throws IOException {
+        String query = Files.readAllLines(Repository.path("README.md")).stream()
+                .filter(line -> line.contains("increase(kubepods_ooms_total"))
+                .findFirst()
+                .orElseThrow();
+        Files.writeString(share.resolve("query"), query);
+    }
+
     String text(String file) throws IOException {
         return Files.readString(out.resolve(file));
     }

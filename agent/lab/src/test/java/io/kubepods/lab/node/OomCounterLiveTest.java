@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,11 +27,7 @@ class OomCounterLiveTest {
     static void run() throws IOException, InterruptedException {
         lab = new NodeLab("counter");
         lab.shareInstallCommands(Repository.path("README.md"), "readme.sh");
-        String query = Files.readAllLines(Repository.path("README.md")).stream()
-                .filter(line -> line.contains("increase(kubepods_ooms_total"))
-                .findFirst()
-                .orElseThrow();
-        Files.writeString(lab.share.resolve("query"), query);
+        lab.shareOomQuery();
         lab.runCluster();
     }
 

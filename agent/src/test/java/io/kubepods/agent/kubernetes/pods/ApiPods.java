@@ -35,7 +35,7 @@ public final class ApiPods {
     }
 
     public static Pod read(JsonNode pod) {
-        return PodReader.read(pod, Set.of()).orElseThrow();
+        return PodReader.read(pod, Set.of("team")).orElseThrow();
     }
 
     /** Returns a source that has only this pod. */

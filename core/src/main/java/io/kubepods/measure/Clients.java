@@ -1,6 +1,5 @@
-package io.kubepods.sizing;
+package io.kubepods.measure;
 
-import io.kubepods.measure.Thresholds;
 import io.kubepods.model.kubelet.Pod;
 import org.jspecify.annotations.Nullable;
 

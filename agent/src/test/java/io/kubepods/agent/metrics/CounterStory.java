@@ -1,0 +1,301 @@
+package io.kubepods.agent.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.PlainNode;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.Format;
+import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.ServedCounters;
+import io.kubepods.agent.support.TestContainer;
+import io.kubepods.agent.support.TestPod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Plays random kills, restarts and gaps in the scrapes to two scrapers. No counter may show more than its true increase, and
+ * kubepods_ooms_total must have each kill with its pod, container and cause.
+ */
+final class CounterStory implements AutoCloseable {
+    enum Trouble {
+        /** The agent restarts at once. Each kill has all its labels. */
+        RESTARTS,
+        /** Also the agent or the API server stay down. A kill in that time may lack labels, but has no wrong one. */
+        OUTAGES,
+        /** Also the state file is lost, and kills with it. */
+        LOST_STATE
+    }
+
+    private static final String OOMS = "kubepods_ooms_total";
+
+    /** The agent needs this long to count a kill, and to name it. */
+    private static final int SECONDS_TO_COUNT = 5;
+
+    /** They begin again with what the kernel or the pod's status has if the state is lost, as docs/numbers.md says. */
+    private static final Set<String> NEED_THE_STATE = Set.of(
+            "kubepods_container_oom_kills_total",
+            "kubepods_pod_unattributed_oom_kills_total",
+            "container_oom_events_total",
+            "kubepods_container_terminations_total",
+            "kubepods_pod_evictions_total");
+
+    private final long seed;
+    private final Random random;
+    private final Trouble trouble;
+    private final boolean losesState;
+    private final AlertNode host;
+    private final RisingFiles files;
+    private final List<TestPod> pods = new ArrayList<>();
+    private final List<Scraper> scrapers = new ArrayList<>();
+
+    /** By the pod's name. "" has those of all pods. */
+    private final Map<String, Integer> kills = new HashMap<>();
+
+    private final Map<String, Integer> terminations = new HashMap<>();
+
+    private record Scraper(int interval, int phase, Increases increases, Map<Sample, Integer> firstSeen) {}
+
+    private record Labels(String pod, String container, String cause) {
+        /** True if each label is the same, or is not known here. */
+        boolean fits(Labels truth) {
+            return (pod.isEmpty() || pod.equals(truth.pod))
+                    && (container.isEmpty() || container.equals(truth.container))
+                    && (cause.equals("unknown") || cause.equals(truth.cause));
+        }
+    }
+
+    private record Kill(Labels labels, int second) {}
+
+    private final List<Kill> trueKills = new ArrayList<>();
+
+    /** The seconds in which the agent or the API server was down. */
+    private final BitSet blindSeconds = new BitSet();
+
+    private boolean isApiUp = true;
+    private boolean isInGap;
+
+    CounterStory(long seed, Trouble trouble, Path directory) throws IOException {
+        this.seed = seed;
+        random = new Random(new Random(seed).nextLong());
+        this.trouble = trouble;
+        losesState = trouble == Trouble.LOST_STATE;
+        host = new AlertNode(directory, "full", 1);
+        host.setScraperUp(false);
+        files = new RisingFiles(host.node, random, (seed & 2) == 0);
+        for (int i = 0; i < 2; i++) {
+            int interval = 15 << random.nextInt(3);
+            scrapers.add(new Scraper(interval, random.nextInt(interval), new Increases(), new HashMap<>()));
+        }
+    }
+
+    @Override
+    public void close() {
+        host.close();
+    }
+
+    void play(int steps) throws IOException {
+        pods.addAll(List.of(
+                host.run("shop", "api-0"), host.runWithSidecar("shop", "web-0"), host.run("shop", "evicted-0")));
+        PlainNode.upwards(PlainNode.BURSTABLE).forEach(host.node::writeEvents);
+        pass(70);
+        pods.remove(2).evict();
+        count(terminations, "evicted-0");
+        kill(pods.get(0), pods.get(0).main, TestContainer::oomKill);
+        pass(80);
+        for (int step = 0; step < steps; step++) {
+            if (step == steps / 2) {
+                interruptScrapes();
+            } else if (random.nextInt(3) == 0) {
+                changeAgent();
+            } else {
+                changePod();
+            }
+            pass(1 + random.nextInt(random.nextBoolean() ? 3 : 60));
+        }
+        if (!host.agent.isRunning()) {
+            host.startAgent();
+        }
+        pass(210);
+
+        for (Scraper scraper : scrapers) {
+            assertEquals(Set.of(), countersNotSeenBy(scraper));
+            checkKills(scraper);
+        }
+    }
+
+    private void checkKills(Scraper scraper) {
+        Map<Labels, Integer> counted = new HashMap<>();
+        scraper.increases.bySeries().forEach((series, increase) -> {
+            if (series.name().equals(OOMS) && increase > 0) {
+                String pod = series.label("namespace").isEmpty() ? "" : series.label("pod");
+                counted.merge(
+                        new Labels(pod, series.label("container"), series.label("cause")),
+                        increase.intValue(),
+                        Integer::sum);
+            }
+        });
+        String story = "seed " + seed + " has counted " + counted + " of " + trueKills;
+        int sum = counted.values().stream().mapToInt(Integer::intValue).sum();
+        assertTrue(losesState ? sum <= allKills() : sum == allKills(), story);
+        counted.forEach(
+                (labels, count) -> assertTrue(count <= kills(kill -> labels.fits(kill.labels)), labels + ": " + story));
+        if (!losesState) {
+            for (Kill each : trueKills) {
+                long watched = kills(kill -> kill.labels.equals(each.labels) && wasWatched(kill));
+                assertTrue(counted.getOrDefault(each.labels, 0) >= watched, each + ": " + story);
+            }
+        }
+    }
+
+    private long kills(Predicate<Kill> which) {
+        return trueKills.stream().filter(which).count();
+    }
+
+    private boolean wasWatched(Kill kill) {
+        return blindSeconds
+                .get(kill.second - SECONDS_TO_COUNT, kill.second + SECONDS_TO_COUNT)
+                .isEmpty();
+    }
+
+    /** Nothing scrapes for longer than a query's range, while pods change and are killed. */
+    private void interruptScrapes() throws IOException {
+        if (!host.agent.isRunning()) {
+            host.startAgent();
+        }
+        pass(210); // both scrapers have all earlier kills
+        isInGap = true;
+        for (int minute = 0; minute < 6; minute++) {
+            changePod();
+            pass(60);
+        }
+        scrapers.forEach(scraper -> scraper.increases.forget(OOMS));
+        isInGap = false;
+        pass(61);
+    }
+
+    private void changeAgent() {
+        if (!host.agent.isRunning()) {
+            host.startAgent();
+            return;
+        }
+        switch (random.nextInt(3)) {
+            case 0 -> {
+                isApiUp = trouble == Trouble.RESTARTS || random.nextBoolean();
+                host.setApiUp(isApiUp);
+            }
+            case 1 -> host.agent.stop();
+            default -> host.agent.crash();
+        }
+        if (!host.agent.isRunning() && losesState && random.nextBoolean()) {
+            host.agent.deleteState();
+        }
+        if (!host.agent.isRunning() && (trouble == Trouble.RESTARTS || random.nextBoolean())) {
+            host.startAgent();
+        }
+    }
+
+    private void changePod() throws IOException {
+        int index = random.nextInt(pods.size());
+        TestPod pod = pods.get(index);
+        TestContainer container = pod.containers.get(random.nextInt(pod.containers.size()));
+        switch (random.nextInt(7)) {
+            case 0, 1 -> kill(pod, container, TestContainer::oomKill);
+            case 2, 3 -> kill(pod, container, TestContainer::killProcess);
+            case 4 -> {
+                container.restart(1, "Error");
+                count(terminations, pod.name);
+            }
+            case 5 -> pods.set(index, pod.replace(200, 256));
+            default -> {
+                TestPod job = host.runJob("ci", "build-" + host.second());
+                pass(2);
+                kill(job, job.main, TestContainer::killProcess);
+                pass(1); // a kubelet removes the container before its pod
+                job.delete();
+            }
+        }
+    }
+
+    private void kill(TestPod pod, TestContainer container, Consumer<TestContainer> how) throws IOException {
+        how.accept(container);
+        trueKills.add(new Kill(new Labels(pod.name, container.name, "container_limit"), host.second()));
+        count(kills, pod.name);
+        Files.writeString(host.node.procfs.resolve("vmstat"), "oom_kill " + allKills() + "\n");
+    }
+
+    private static void count(Map<String, Integer> events, String pod) {
+        events.merge(pod, 1, Integer::sum);
+        events.merge("", 1, Integer::sum);
+    }
+
+    private int allKills() {
+        return kills.getOrDefault("", 0);
+    }
+
+    private void pass(int seconds) throws IOException {
+        for (int i = 0; i < seconds; i++) {
+            files.advance(pods.stream()
+                    .flatMap(pod -> pod.containers.stream())
+                    .map(TestContainer::path)
+                    .toList());
+            blindSeconds.set(host.second(), !isApiUp || !host.agent.isRunning());
+            host.pass(1);
+            for (Scraper scraper : scrapers) {
+                if (host.agent.isRunning() && !isInGap && host.second() % scraper.interval == scraper.phase) {
+                    scrape(scraper);
+                }
+            }
+        }
+    }
+
+    private void scrape(Scraper scraper) throws IOException {
+        scraper.increases.add(host.scrapeNow());
+        scraper.increases.add(ServedCounters.read(new CadvisorMetrics(host.agent.sampler()), Format.TEXT));
+        scraper.increases.bySeries().forEach((series, increase) -> {
+            int since = scraper.firstSeen.computeIfAbsent(series, each -> host.second());
+            double most = trueIncrease(series, scraper.increases.firstValue(series), host.second() - since);
+            assertTrue(
+                    increase <= most + 1e-6 || (losesState && NEED_THE_STATE.contains(series.name())),
+                    () -> series + " has risen by " + increase + " instead of " + most + " at second " + host.second()
+                            + " of seed " + seed);
+        });
+    }
+
+    private double trueIncrease(Sample series, double first, int seconds) {
+        String pod = series.label("namespace").isEmpty() ? "" : series.label("pod");
+        if (series.name().matches(".*_(oom|memory_(local_)?events).*")
+                || series.label("cause").equals("oom")) {
+            return kills.getOrDefault(pod, 0) - first;
+        }
+        if (series.name().endsWith("_periods_total")) {
+            return 10 * seconds;
+        }
+        return series.name().matches(".*_(terminations|evictions)_total")
+                ? terminations.getOrDefault(pod, 0) - first
+                : seconds;
+    }
+
+    private static Set<String> countersNotSeenBy(Scraper scraper) {
+        Set<String> names = new TreeSet<>();
+        Stream.concat(AllFamilies.ofTheNode(), AllFamilies.ofCadvisor())
+                .map(Family::name)
+                .filter(name -> name.endsWith("_total"))
+                .forEach(names::add);
+        scraper.firstSeen.keySet().forEach(series -> names.remove(series.name()));
+        return names;
+    }
+}

@@ -1,0 +1,119 @@
+package io.kubepods.agent.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.PlainNode;
+import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.TestPod;
+import io.kubepods.model.kubelet.Pod;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The delay of a container that does not catch up. Its limit of 200m stops it for 0.8 s in each second. */
+class DelayInOverloadTest {
+    private final AlertNode node;
+
+    DelayInOverloadTest(@TempDir Path directory) throws IOException {
+        node = new AlertNode(directory, "essential", 30);
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    private List<Double> delays() throws IOException {
+        return Exposition.of(node.scrapeNow(), "kubepods_container_cpu_throttle_delay_seconds").stream()
+                .map(Sample::value)
+                .toList();
+    }
+
+    private void expectAfter(int seconds, double delay) throws IOException {
+        node.pass(seconds);
+        List<Double> delays = delays();
+        assertEquals(1, delays.size());
+        assertEquals(delay, delays.get(0), 0.01);
+    }
+
+    private TestPod afterItsStart(TestPod pod) throws IOException {
+        node.pass(310);
+        return pod;
+    }
+
+    @Test
+    void itIsTheStoppedTimeOfAtMostAMinute() throws IOException {
+        afterItsStart(node.run("shop", "api-0")).throttle(10_000);
+        expectAfter(12, 9.6);
+        expectAfter(28, 32);
+        expectAfter(200, 48);
+    }
+
+    @Test
+    void itNeverVanishesUntilAMinuteAfterTheOverload() throws IOException {
+        afterItsStart(node.run("shop", "api-0")).throttle(900);
+        node.pass(10);
+        for (int second = 10; second < 148; second++) {
+            node.pass(1);
+            assertEquals(1, delays().stream().filter(delay -> delay > 8).count(), "second " + second);
+        }
+        node.pass(10);
+        assertEquals(List.of(), delays());
+    }
+
+    /** A busy node interrupts a streak, because the container then gets less than its quota. */
+    @Test
+    void aPeriodWithoutThrottlingIsNoCatchUp() throws IOException {
+        TestPod pod = afterItsStart(node.run("shop", "api-0"));
+        pod.throttle(1_200);
+        node.pass(120);
+        node.repeat(60, 3, () -> pod.throttle(28));
+        assertTrue(delays().get(0) > 40, delays()::toString);
+    }
+
+    @Test
+    void batchWorkHasABoundOnlyWithClients() throws IOException {
+        TestPod job = afterItsStart(node.runJob("ci", "build-1"));
+        job.throttle(10_000);
+        node.pass(100);
+        assertEquals(List.of(), delays());
+
+        job.annotate(Pod.DELAY_THRESHOLD, "1s");
+        expectAfter(1, 48);
+    }
+
+    @Test
+    void aSlowStartHasNone() throws IOException {
+        node.pass(2);
+        node.run("shop", "api-0").throttle(2_900);
+        for (int seconds = 0; seconds < 400; seconds += 10) {
+            node.pass(10);
+            assertEquals(List.of(), delays());
+        }
+    }
+
+    /** The pod's limit of 200m stops both containers, and neither reaches its own. */
+    @Test
+    void underALimitOfThePodEachContainerHasAtMostItsOwnWait() throws IOException {
+        TestPod pod = node.runWithSidecar("shop", "api-0");
+        String podPath = PlainNode.upwards(pod.main.path()).get(1);
+        node.node.write(podPath, "cpu.max", "20000 100000\n");
+        afterItsStart(pod);
+        for (long second = 0; second <= 100; second++) {
+            node.node.write(
+                    podPath,
+                    "cpu.stat",
+                    PlainNode.cpuStat(200_000 * second, 10 * second, 10 * second, 800_000 * second));
+            node.node.write(pod.main.path(), "cpu.stat.local", "throttled_usec " + 800_000 * second + "\n");
+            node.node.write(pod.sidecar().path(), "cpu.stat.local", "throttled_usec " + 50_000 * second + "\n");
+            node.pass(1);
+        }
+        assertEquals(List.of(48L, 3L), delays().stream().map(Math::round).toList());
+    }
+}

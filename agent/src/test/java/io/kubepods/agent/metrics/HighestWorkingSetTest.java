@@ -1,0 +1,167 @@
+package io.kubepods.agent.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kubepods.PlainNode;
+import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.TestPod;
+import io.kubepods.linux.cgroup.CgroupFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** kubepods_container_memory_working_set_max_bytes, for a container that uses 80Mi of its 256Mi. */
+class HighestWorkingSetTest {
+    private final AlertNode node;
+    private final TestPod pod;
+
+    HighestWorkingSetTest(@TempDir Path directory) throws IOException {
+        node = new AlertNode(directory, "essential", 30);
+        pod = node.run("shop", "api-0");
+        PlainNode.upwards(pod.main.path()).forEach(node.node::writeEvents);
+        node.pass(5);
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    /** Returns the MiB of each series, by pod and container. */
+    private Map<String, Long> scrape() throws IOException {
+        return Exposition.of(node.scrapeNow(), "kubepods_container_memory_working_set_max_bytes").stream()
+                .collect(Collectors.toMap(
+                        each -> each.label("pod") + "/" + each.label("container"), each -> (long) each.value() >> 20));
+    }
+
+    private void expectAfter(int seconds, long mebibytes) throws IOException {
+        node.pass(seconds);
+        assertEquals(Map.of("api-0/main", mebibytes), scrape());
+    }
+
+    private void spike(TestPod of, long mebibytes) throws IOException {
+        of.use(mebibytes);
+        node.pass(1);
+        of.use(80);
+    }
+
+    private void use(long anonymous, long cache) {
+        node.node.write(pod.main.path(), "memory.current", ((anonymous + cache) << 20) + "\n");
+        node.node.write(
+                pod.main.path(),
+                "memory.stat",
+                "anon " + (anonymous << 20) + "\ninactive_file " + (cache << 20) + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 21, 22, 23, 24})
+    void aSpikeOfOneSecondStaysFor70Seconds(int startsAfter) throws IOException {
+        expectAfter(startsAfter, 80);
+        spike(pod, 200);
+        expectAfter(70, 200);
+        expectAfter(5, 80);
+    }
+
+    @Test
+    void aLowerSpikeShowsWhenTheHigherOneHasExpired() throws IOException {
+        spike(pod, 200);
+        node.pass(40);
+        spike(pod, 120);
+        expectAfter(40, 120);
+    }
+
+    @Test
+    void aTemporaryFileIsNoPeak() throws IOException {
+        for (int cache : new int[] {1, 2, 150, 100, 0, 150, 0}) {
+            use(80, cache);
+            node.pass(1);
+        }
+        expectAfter(0, 80);
+    }
+
+    @Test
+    void aSpikeAfterADeletedFileCountsInFull() throws IOException {
+        use(80, 150);
+        node.pass(2);
+        use(80, 0);
+        node.pass(1);
+        spike(pod, 200);
+        expectAfter(1, 200);
+    }
+
+    @Test
+    void itIsNeverBelowTheWorkingSetOfTheSameScrape() throws IOException {
+        use(80, 150);
+        node.pass(2);
+        use(230, 0); // the usage stays the same
+        expectAfter(1, 230);
+    }
+
+    @Test
+    void aSuddenKillHasReachedTheLimit() throws IOException {
+        pod.oomKill();
+        expectAfter(3, 256);
+        expectAfter(67, 256);
+        expectAfter(10, 80);
+    }
+
+    @Test
+    void aKillByTheNodeHasNot() throws IOException {
+        pod.main.killForNode();
+        expectAfter(20, 80);
+    }
+
+    @Test
+    void itSpansARestartAndABackOff() throws IOException {
+        spike(pod, 200);
+        pod.main.backOff(1, "Error");
+        expectAfter(20, 200);
+        pod.main.startAgain();
+        expectAfter(20, 200);
+        expectAfter(40, 80);
+    }
+
+    @Test
+    void aShortJobKeepsItsPeakFor70Seconds() throws IOException {
+        node.setScraperUp(false);
+        TestPod job = node.runJob("ci", "build-1");
+        spike(job, 150);
+        job.succeed();
+        node.pass(70);
+        assertEquals(Map.of("api-0/main", 80L, "build-1/main", 150L), scrape());
+        expectAfter(5, 80);
+    }
+
+    @Test
+    void aJobGetsItsNameAfterItsEnd() throws IOException {
+        node.setApiUp(false);
+        TestPod job = node.runJob("ci", "build-1");
+        spike(job, 150);
+        job.succeed();
+        expectAfter(5, 80);
+        node.setApiUp(true);
+        node.pass(1);
+        assertEquals(Map.of("api-0/main", 80L, "build-1/main", 150L), scrape());
+    }
+
+    @Test
+    void aTickReadsMemoryStatOnlyAfterGrowth() throws IOException {
+        node.setScraperUp(false);
+        node.pass(600);
+        long before = readsOfMemoryStat();
+        node.pass(20);
+        assertTrue(readsOfMemoryStat() - before <= 3, "only for the history and the recommendations");
+    }
+
+    private long readsOfMemoryStat() {
+        return node.agent.sampler().view().cgroups().reads(CgroupFile.MEMORY_STAT);
+    }
+}

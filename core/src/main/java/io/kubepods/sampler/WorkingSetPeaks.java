@@ -1,0 +1,139 @@
+package io.kubepods.sampler;
+
+import io.kubepods.ends.oom.OomCause;
+import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.Terminations;
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.history.RecentPeak;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.model.FairShare;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The highest working set of each container name. It is the highest of three values: that of the running container, those of its instances
+ * that have just ended, and the limit at which it was just OOM-killed. A sudden kill often comes between two ticks.
+ */
+public final class WorkingSetPeaks {
+    private static final int MAX_ENDED = 1_000;
+
+    private final NodeModel model;
+    private final Terminations terminations;
+    private final PodSource pods;
+
+    /** The newest first. */
+    private final List<Ended> ended = new ArrayList<>();
+
+    private final Map<Name, Peak> byName = new HashMap<>();
+    private List<Peak> exported = List.of();
+
+    public record Name(String namespace, String pod, String container) {}
+
+    /** One series. Its value is valid until the next {@link #update}. */
+    public static final class Peak {
+        private final Name name;
+        private long bytes = Value.ABSENT;
+
+        private Peak(Name name) {
+            this.name = name;
+        }
+
+        public Name name() {
+            return name;
+        }
+
+        public long bytes() {
+            return bytes;
+        }
+    }
+
+    /** @param hasName false if the API had not named the container before its end, as in a short Job */
+    private record Ended(Name name, boolean hasName, String podUid, String id, RecentPeak peak) {}
+
+    WorkingSetPeaks(NodeModel model, Terminations terminations, PodSource pods) {
+        this.model = model;
+        this.terminations = terminations;
+        this.pods = pods;
+    }
+
+    /** Call before the model forgets the cgroup. */
+    void removed(Cgroup cgroup, long now) {
+        ContainerState container = model.containerOf(cgroup);
+        if (container != null && container.isShown()) {
+            forgetOld(now);
+            RecentPeak peak = container.workingSetPeak().recent();
+            ended.add(
+                    0,
+                    new Ended(
+                            nameOf(container),
+                            container.isNamed(),
+                            container.pod().uid(),
+                            container.id(),
+                            peak));
+            FairShare.<Ended>byNamespace(each -> each.name.namespace).trim(ended, MAX_ENDED);
+        }
+    }
+
+    private void forgetOld(long now) {
+        while (!ended.isEmpty() && ended.get(ended.size() - 1).peak.highest(now) == Value.ABSENT) {
+            ended.remove(ended.size() - 1);
+        }
+    }
+
+    /** Returns all series. The list stays the same object until a series comes or goes. */
+    List<Peak> update(long now) {
+        forgetOld(now);
+        exported.forEach(peak -> peak.bytes = Value.ABSENT);
+        for (ContainerState container : model.shownContainers()) {
+            add(nameOf(container), container.workingSetPeak().recent().highest(now));
+        }
+        ended.forEach(each -> addEnded(each, now));
+        terminations.log().kills().forEach(this::addKill);
+
+        boolean hasLostSeries = byName.values().removeIf(peak -> peak.bytes == Value.ABSENT);
+        if (hasLostSeries || byName.size() != exported.size()) {
+            exported = List.copyOf(byName.values());
+        }
+        return exported;
+    }
+
+    private void addEnded(Ended container, long now) {
+        if (container.hasName) {
+            add(container.name, container.peak.highest(now));
+            return;
+        }
+        Pod pod = pods.find(container.podUid);
+        String name = pod == null ? null : pod.nameOf(container.id);
+        if (pod != null && name != null) {
+            add(new Name(pod.namespace(), pod.name(), name), container.peak.highest(now));
+        }
+    }
+
+    private void addKill(Termination end) {
+        OomIncident oom = Objects.requireNonNull(end.oom());
+        boolean isAtOwnLimit = oom.cause() == OomCause.CONTAINER_LIMIT && Value.isNumber(oom.limitBytes());
+        boolean isRecent = end.onCurrentClock().time().plus(RecentPeak.LENGTH).isAfter(terminations.now());
+        if (isAtOwnLimit && isRecent && !end.containerName().isEmpty()) {
+            add(new Name(end.namespace(), end.pod(), end.containerName()), oom.limitBytes());
+        }
+    }
+
+    private void add(Name name, long bytes) {
+        if (bytes != Value.ABSENT) {
+            Peak peak = byName.computeIfAbsent(name, Peak::new);
+            peak.bytes = Math.max(peak.bytes, bytes);
+        }
+    }
+
+    private static Name nameOf(ContainerState container) {
+        return new Name(container.pod().namespace(), container.pod().name(), container.name());
+    }
+}
