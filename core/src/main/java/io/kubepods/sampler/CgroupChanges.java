@@ -1,8 +1,8 @@
 package io.kubepods.sampler;
 
 import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupListener;
 import io.kubepods.linux.cgroup.CgroupName;
-import io.kubepods.linux.cgroup.CgroupTree;
 import io.kubepods.linux.cgroup.PodFacts;
 import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.measure.node.ContainerState;
@@ -11,7 +11,7 @@ import io.kubepods.model.kubelet.Pod;
 import java.util.List;
 
 /** Finds new, renamed and removed cgroups, and tells each part about them. */
-final class CgroupChanges implements CgroupTree.Listener, PodFacts {
+final class CgroupChanges implements CgroupListener, PodFacts {
     /** How often cgroups outside the kubepods trees are listed. */
     private static final int TICKS_BETWEEN_SEARCHES = 10;
 

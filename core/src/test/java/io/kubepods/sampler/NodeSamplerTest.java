@@ -40,7 +40,7 @@ class NodeSamplerTest extends NodeScenario {
                 model -> model.containers().get(0).cgroup().sample().cpuStat(CpuStat.USAGE_USEC));
     }
 
-    /** memory.events is not read below a slice without new events, and cpu.stat only if a quota may throttle. */
+    /** memory.events is not read below a slice without new events. */
     @Test
     void quietNodeReadsFewFiles() {
         for (String at : List.of("kubepods.slice", "kubepods.slice/kubepods-burstable.slice", podPath(1), CONTAINER)) {
@@ -54,14 +54,13 @@ class NodeSamplerTest extends NodeScenario {
         node.ticks(5);
         Map<String, Long> times =
                 node.reads.stream().collect(Collectors.groupingBy(read -> read, Collectors.counting()));
-        if (Boolean.getBoolean("kubepods.unwatched")) { // then the pod may have a new quota
-            assertEquals(5L, times.remove("cgroup/" + podPath(1) + "/cpu.stat"));
-        }
         assertEquals(
                 Map.of(
                         "cgroup/cpu.pressure",
                         5L,
                         "cgroup/kubepods.slice/memory.events",
+                        5L,
+                        "cgroup/" + podPath(1) + "/cpu.stat",
                         5L,
                         "cgroup/" + CONTAINER + "/cpu.stat",
                         5L,

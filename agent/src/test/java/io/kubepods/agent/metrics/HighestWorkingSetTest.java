@@ -1,5 +1,6 @@
 package io.kubepods.agent.metrics;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -162,6 +163,7 @@ class HighestWorkingSetTest {
     }
 
     private long readsOfMemoryStat() {
-        return node.agent.sampler().view().cgroups().reads(CgroupFile.MEMORY_STAT);
+        return requireNonNull(node.agent.sampler().status().files().get(CgroupFile.MEMORY_STAT))
+                .reads();
     }
 }

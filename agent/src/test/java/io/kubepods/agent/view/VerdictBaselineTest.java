@@ -49,10 +49,7 @@ class VerdictBaselineTest {
                 NodeSampler sampler = node.sampler()) {
             run(node, sampler, 70);
 
-            // A container without a CPU limit is read in every fifth tick. The order of the directories decides in
-            // which.
-            GoldenFile.check(
-                    FILES.resolve("demo.txt"), verdicts(sampler).replaceAll("(use[sd]) 23\\d\\dm", "$1 2300m"));
+            GoldenFile.check(FILES.resolve("demo.txt"), verdicts(sampler));
             assertEachFixHasTheValueOfTheAdvice(sampler);
         }
     }

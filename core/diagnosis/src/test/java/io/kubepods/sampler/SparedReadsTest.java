@@ -209,14 +209,10 @@ class SparedReadsTest extends DiagnosedScenario {
             node.tick();
             node.shown();
             assertEquals(i, node.readsOf(CONTAINER, "io.stat"));
-            long found = node.sampler.sample(
-                    SampledNode.CADVISOR,
-                    model -> model.shownContainers()
-                            .get(0)
-                            .cgroup()
-                            .sample()
-                            .ioStat()
-                            .get(IoStat.device(8, 0), IoStat.Key.WBYTES));
+            long found = node.sampler.sample(SampledNode.CADVISOR, model -> {
+                IoStat disks = model.shownContainers().get(0).cgroup().sample().ioStat();
+                return disks.size() == 0 ? Value.ABSENT : disks.value(0, IoStat.Key.WBYTES);
+            });
             assertEquals(written[i] == 0 ? Value.ABSENT : written[i], found);
             assertEquals(i + 1, node.readsOf(CONTAINER, "io.stat"));
         }

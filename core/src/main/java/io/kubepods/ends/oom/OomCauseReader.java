@@ -31,14 +31,13 @@ public final class OomCauseReader {
         this.ledger = ledger;
         this.reader = reader;
         nested = new NestedCgroups(directories, reader);
-        reader.onNewEvents(ledger::eventsChanged); // tells the ledger which counters the next tick must update
     }
 
     /** Expects that this tick has read memory.events already, parents before children. */
     public void tick(long now) {
-        List<CgroupOomCounters> awake = ledger.beginTick();
-        for (int i = awake.size() - 1; i >= 0; i--) { // children first
-            CgroupOomCounters counters = awake.get(i);
+        List<CgroupOomCounters> all = ledger.beginTick();
+        for (int i = all.size() - 1; i >= 0; i--) { // children first
+            CgroupOomCounters counters = all.get(i);
             counters.update();
             if (!counters.isRemoved()) {
                 readCause(counters, now);

@@ -24,6 +24,9 @@ public final class OomLedger {
     /** A new container may be mistaken for a sandbox for this many ticks. */
     private static final int TICKS_TO_START = 3;
 
+    /** A cgroup whose first read is evaluated later has returned to the tree, so its kills may not be from before the agent's start. */
+    private static final int TICKS_FOR_EARLIER_KILLS = 9;
+
     private final OomChanges changes = new OomChanges();
     private final OomTotals totals = new OomTotals(changes);
     private final PodsWithSaved source;
@@ -46,22 +49,21 @@ public final class OomLedger {
         scraped = new ScrapedOoms(source, totals::hasCgroup);
     }
 
-    /** Returns the counters that {@link OomCauseReader#tick} must update, parents first. On a calm node there are none. */
+    /** Returns the counters that {@link OomCauseReader#tick} must update, parents first. */
     List<CgroupOomCounters> beginTick() {
         continueAfterRestart();
-        cgroups.beginTick();
-        return cgroups.awake();
+        return cgroups.all();
     }
 
     /** Records the kills in the updated counters. */
     void endTick(long now) {
-        List<CgroupOomCounters> awake = cgroups.awake();
-        for (int i = awake.size() - 1; i >= 0; i--) { // children first
-            evaluateFirstRead(awake.get(i));
+        List<CgroupOomCounters> all = cgroups.all();
+        for (int i = all.size() - 1; i >= 0; i--) { // children first
+            evaluateFirstRead(all.get(i));
         }
         // Parents come first, because they pass kills on to their removed children. This can also add to the list.
-        for (int i = 0; i < awake.size(); i++) {
-            CgroupOomCounters counters = awake.get(i);
+        for (int i = 0; i < all.size(); i++) {
+            CgroupOomCounters counters = all.get(i);
             counters.updateState();
             if (counters.isParent()) {
                 tickPodOrSlice(counters);
@@ -149,7 +151,7 @@ public final class OomLedger {
         if (!counters.firstRead.evaluate()) {
             return;
         }
-        if (predatesAgent && cgroups.completedTicks() <= TrackedCgroups.TICKS_AWAKE) {
+        if (predatesAgent && cgroups.completedTicks() <= TICKS_FOR_EARLIER_KILLS) {
             history.earlierKills().add(counters);
         }
         if (counters.kills.current() > 0) {
@@ -188,11 +190,6 @@ public final class OomLedger {
 
     public void removed(Cgroup cgroup) {
         cgroups.markRemoved(cgroup);
-    }
-
-    /** Call if memory.events of a cgroup has risen, or could not be read. */
-    void eventsChanged(Cgroup cgroup) {
-        cgroups.wake(cgroup);
     }
 
     /** Looks up the names of the changed pods. Counts that were kept under a container's id move to its name. */

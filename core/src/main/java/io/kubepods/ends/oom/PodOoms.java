@@ -43,9 +43,6 @@ final class PodOoms {
     /** When the last of them was forgotten, in nanoseconds. */
     private long deletedAt;
 
-    /** The last tick in which the ledger updates the counters of its cgroups. */
-    private long awakeUntil;
-
     /** Kills in these counts that the counters of a returned cgroup have too. */
     private long killsBeforeReturn;
 
@@ -88,14 +85,6 @@ final class PodOoms {
 
     long nanosSinceDeletion(long now) {
         return now - deletedAt;
-    }
-
-    void stayAwakeUntil(long tick) {
-        awakeUntil = tick;
-    }
-
-    boolean isAwakeIn(long tick) {
-        return tick <= awakeUntil;
     }
 
     /** Adds the pod's own series, and one for each container name. */

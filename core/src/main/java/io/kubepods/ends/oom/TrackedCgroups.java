@@ -13,13 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The counters of all slices, pods and containers. Those of a removed cgroup stay until its last kills are recorded.
- *
- * <p>A tick updates only the counters that are awake, so that it costs almost nothing on a calm node. A pod wakes if one of its counters
- * rises, or if one of its cgroups is created or removed. The slices are awake if any pod is.
  */
 final class TrackedCgroups {
-    /** A pod stays awake for this many ticks after a change. By then all its kills are recorded. */
-    static final int TICKS_AWAKE = 9;
 
     /** The id for a cgroup that was removed before the agent read it. The ids of real cgroups are lower. */
     private static final long NEVER_READ = Long.MAX_VALUE;
@@ -30,11 +25,7 @@ final class TrackedCgroups {
 
     private final IdentityHashMap<Cgroup, CgroupOomCounters> existing = new IdentityHashMap<>();
     private final List<CgroupOomCounters> all = new ArrayList<>();
-    private final List<CgroupOomCounters> awake = new ArrayList<>();
     private long completedTicks;
-
-    /** The last tick in which any cgroup is awake. */
-    private long awakeUntil = TICKS_AWAKE;
 
     TrackedCgroups(OomTotals totals, OomChanges changes, PodSource source) {
         this.totals = totals;
@@ -47,38 +38,21 @@ final class TrackedCgroups {
         return all;
     }
 
-    /** The counters that this tick updates. Parents come first. */
-    List<CgroupOomCounters> awake() {
-        return awake;
-    }
-
     long completedTicks() {
         return completedTicks;
     }
 
-    /** Decides which counters are awake. */
-    void beginTick() {
-        awake.clear();
-        for (int i = 0; completedTicks <= awakeUntil && i < all.size(); i++) {
-            CgroupOomCounters counters = all.get(i);
-            if (counters.pod == null || counters.pod.isAwakeIn(completedTicks) || counters.isRemoved()) {
-                awake.add(counters);
-            }
-        }
-    }
-
     /** Forgets the removed cgroups whose kills are all recorded. */
     void endTick(long now) {
-        for (int i = awake.size() - 1; i >= 0; i--) { // children first
-            if (awake.get(i).isFinished()) {
-                forget(awake.get(i), now);
+        for (int i = all.size() - 1; i >= 0; i--) { // children first
+            if (all.get(i).isFinished()) {
+                forget(all.remove(i), now);
             }
         }
         completedTicks++;
     }
 
     private void forget(CgroupOomCounters counters, long now) {
-        all.remove(counters);
         counters.forget();
         if (counters.kills.current() > 0) {
             changes.markUnsaved();
@@ -117,7 +91,6 @@ final class TrackedCgroups {
         if (counters.pod != null && counters.isParent()) {
             totals.updateName(counters.pod.uid, source);
         }
-        awake.add(counters);
         return counters;
     }
 
@@ -135,7 +108,6 @@ final class TrackedCgroups {
             changes.markUnsaved();
         }
         changes.markSeriesOutdated();
-        wake(counters);
         return counters;
     }
 
@@ -144,21 +116,6 @@ final class TrackedCgroups {
         if (counters != null) {
             counters.markRemoved();
             changes.markSeriesOutdated();
-            wake(counters);
-        }
-    }
-
-    void wake(Cgroup cgroup) {
-        CgroupOomCounters counters = existing.get(cgroup.role() == CgroupName.Role.INNER ? cgroup.parent() : cgroup);
-        if (counters != null) {
-            wake(counters);
-        }
-    }
-
-    private void wake(CgroupOomCounters counters) {
-        awakeUntil = completedTicks + TICKS_AWAKE;
-        if (counters.pod != null) {
-            counters.pod.stayAwakeUntil(awakeUntil);
         }
     }
 

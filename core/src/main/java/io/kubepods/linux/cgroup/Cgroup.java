@@ -189,11 +189,6 @@ public final class Cgroup {
         return watch != UNWATCHED;
     }
 
-    /** True if the last read of memory.events found new events or failed. */
-    public boolean hasNewEvents() {
-        return sample.value(CgroupFile.MEMORY_EVENTS).mayHaveJustRisen();
-    }
-
     /** True if inotify has reported a change of pids.events since {@link #clearPidsEvent}. */
     public boolean hasPidsEvent() {
         return hasPidsEvent;

@@ -1,55 +1,85 @@
 package io.kubepods.linux.cgroup;
 
+import static io.kubepods.linux.cgroup.CgroupFile.Level.CONTAINER;
+import static io.kubepods.linux.cgroup.CgroupFile.Level.POD;
+import static io.kubepods.linux.cgroup.CgroupFile.Level.SLICE;
+
 import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.KernelFile.Use;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * The interface files that are read, one row each: the name, how often it is read, when it must be read again, and its parser. Any file
- * may be missing, because the controller is off or the kernel is older.
+ * The interface files that are read, one row each: the name, how often it is read, when it must be read again, its parser, and the
+ * {@linkplain Level levels} at which each scrape reads it. Any file may be missing, because the controller is off or the kernel is older.
  */
-@SuppressWarnings("ImmutableEnumChecker") // a name's bytes and a constructor, neither ever changed
+@SuppressWarnings("ImmutableEnumChecker") // a name's bytes, a constructor and a list, which never change
 public enum CgroupFile {
-    CPU_STAT("cpu.stat", Use.EVERY_TICK, RereadWhen.ALWAYS, flatKeyed(CpuStat.class)),
-    MEMORY_EVENTS("memory.events", Use.RARELY, RereadWhen.PARENT_CHANGED, flatKeyed(MemoryEvents.class)),
-    CPU_MAX("cpu.max", Use.RARELY, RereadWhen.WRITTEN, CpuMax::new),
+    CPU_STAT("cpu.stat", Use.EVERY_TICK, RereadWhen.ALWAYS, flatKeyed(CpuStat.class), POD, CONTAINER),
+    MEMORY_EVENTS(
+            "memory.events",
+            Use.RARELY,
+            RereadWhen.PARENT_CHANGED,
+            flatKeyed(MemoryEvents.class),
+            SLICE,
+            POD,
+            CONTAINER),
+    CPU_MAX("cpu.max", Use.RARELY, RereadWhen.WRITTEN, CpuMax::new, SLICE, POD, CONTAINER),
     /** Has only throttled_usec (cpu_local_stat_show of kernel/sched/core.c; since 6.6). */
-    CPU_STAT_LOCAL("cpu.stat.local", Use.EVERY_SCRAPE, RereadWhen.CPU_LIMIT_EXISTS, flatKeyed(CpuStat.class)),
+    CPU_STAT_LOCAL(
+            "cpu.stat.local", Use.EVERY_SCRAPE, RereadWhen.CPU_LIMIT_EXISTS, flatKeyed(CpuStat.class), POD, CONTAINER),
     /** Microseconds of unused quota that later periods may use; since 5.14. */
-    CPU_MAX_BURST("cpu.max.burst", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
+    CPU_MAX_BURST("cpu.max.burst", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new, POD, CONTAINER),
     /** 1 to 10,000; 0 while cpu.idle is 1. */
-    CPU_WEIGHT("cpu.weight", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
+    CPU_WEIGHT("cpu.weight", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new, SLICE, POD, CONTAINER),
     /** In bytes, as all memory.* files with a single value. */
-    MEMORY_CURRENT("memory.current", Use.EVERY_TICK, RereadWhen.ALWAYS, SingleValue::new),
+    MEMORY_CURRENT("memory.current", Use.EVERY_TICK, RereadWhen.ALWAYS, SingleValue::new, SLICE, POD, CONTAINER),
     /** Since 5.19. */
-    MEMORY_PEAK("memory.peak", Use.EVERY_SCRAPE, RereadWhen.ALWAYS, SingleValue::new),
-    MEMORY_MAX("memory.max", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
-    MEMORY_HIGH("memory.high", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
-    MEMORY_LOW("memory.low", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
-    MEMORY_MIN("memory.min", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
+    MEMORY_PEAK("memory.peak", Use.EVERY_SCRAPE, RereadWhen.ALWAYS, SingleValue::new, CONTAINER),
+    MEMORY_MAX("memory.max", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new, SLICE, POD, CONTAINER),
+    MEMORY_HIGH("memory.high", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new, POD, CONTAINER),
+    MEMORY_LOW("memory.low", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new, SLICE, POD, CONTAINER),
+    MEMORY_MIN("memory.min", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new, SLICE, POD, CONTAINER),
     MEMORY_STAT(
             "memory.stat",
             Use.EVERY_SCRAPE,
             RereadWhen.ALWAYS,
-            flatKeyed(new FlatKeyed.Keys<>(MemoryStat.class, MemoryStat::isStored))),
+            flatKeyed(new FlatKeyed.Keys<>(MemoryStat.class, MemoryStat::isStored)),
+            SLICE,
+            POD,
+            CONTAINER),
     MEMORY_EVENTS_LOCAL(
-            "memory.events.local", Use.RARELY, RereadWhen.MEMORY_EVENTS_CHANGED, flatKeyed(MemoryEvents.class)),
-    MEMORY_SWAP_CURRENT("memory.swap.current", Use.RARELY, RereadWhen.SWAP_EXISTS, SingleValue::new),
+            "memory.events.local",
+            Use.RARELY,
+            RereadWhen.MEMORY_EVENTS_CHANGED,
+            flatKeyed(MemoryEvents.class),
+            SLICE,
+            POD,
+            CONTAINER),
+    MEMORY_SWAP_CURRENT("memory.swap.current", Use.RARELY, RereadWhen.SWAP_EXISTS, SingleValue::new, CONTAINER),
     /** Since 6.5. */
     MEMORY_SWAP_PEAK("memory.swap.peak", Use.RARELY, RereadWhen.SWAP_EXISTS, SingleValue::new),
-    MEMORY_SWAP_MAX("memory.swap.max", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
+    MEMORY_SWAP_MAX("memory.swap.max", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new, POD, CONTAINER),
     MEMORY_SWAP_EVENTS("memory.swap.events", Use.RARELY, RereadWhen.PARENT_CHANGED, flatKeyed(SwapEvents.class)),
     /** 1 if the OOM killer kills all processes of the cgroup together. */
-    MEMORY_OOM_GROUP("memory.oom.group", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
-    CPU_PRESSURE("cpu.pressure", Use.EVERY_SCRAPE, RereadWhen.PARENT_CHANGED, Pressure::new),
-    MEMORY_PRESSURE("memory.pressure", Use.RARELY, RereadWhen.PARENT_CHANGED, Pressure::new),
-    IO_PRESSURE("io.pressure", Use.RARELY, RereadWhen.PARENT_CHANGED, Pressure::new),
+    MEMORY_OOM_GROUP("memory.oom.group", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new, POD, CONTAINER),
+    CPU_PRESSURE("cpu.pressure", Use.EVERY_SCRAPE, RereadWhen.PARENT_CHANGED, Pressure::new, SLICE, POD),
+    MEMORY_PRESSURE("memory.pressure", Use.RARELY, RereadWhen.PARENT_CHANGED, Pressure::new, SLICE, POD, CONTAINER),
+    IO_PRESSURE("io.pressure", Use.RARELY, RereadWhen.PARENT_CHANGED, Pressure::new, SLICE, POD),
     /** The number of threads, despite the name. */
-    PIDS_CURRENT("pids.current", Use.EVERY_SCRAPE, RereadWhen.ALWAYS, SingleValue::new),
-    PIDS_MAX("pids.max", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new),
+    PIDS_CURRENT("pids.current", Use.EVERY_SCRAPE, RereadWhen.ALWAYS, SingleValue::new, POD, CONTAINER),
+    PIDS_MAX("pids.max", Use.RARELY, RereadWhen.WRITTEN, SingleValue::new, POD, CONTAINER),
     /** Kernels between the commits 3b8cc6298724 and 9d230c09964e add a cgroup's values only to its parent's, not to those above. */
     IO_STAT("io.stat", Use.RARELY, RereadWhen.ALWAYS, IoStat::new),
-    CGROUP_EVENTS("cgroup.events", Use.RARELY, RereadWhen.NO_TASKS, flatKeyed(CgroupEvents.class));
+    CGROUP_EVENTS("cgroup.events", Use.RARELY, RereadWhen.NO_TASKS, flatKeyed(CgroupEvents.class), POD, CONTAINER);
+
+    /** A metric of a level needs that level in its file's row. At other levels, a file is read only on demand. */
+    public enum Level {
+        SLICE,
+        POD,
+        CONTAINER
+    }
 
     /**
      * When the content of a file may have changed, so that it must be read again. {@link CgroupReader} applies these rules.
@@ -77,12 +107,21 @@ public enum CgroupFile {
     final Use use;
     final RereadWhen rereadWhen;
     private final Supplier<InterfaceFile> parser;
+    private final List<Level> levels;
 
-    CgroupFile(String name, Use use, RereadWhen rereadWhen, Supplier<InterfaceFile> parser) {
+    CgroupFile(String name, Use use, RereadWhen rereadWhen, Supplier<InterfaceFile> parser, Level... levels) {
         this.kernelName = new KernelFile.Name(name);
         this.use = use;
         this.rereadWhen = rereadWhen;
         this.parser = parser;
+        this.levels = List.of(levels);
+    }
+
+    /** The files that each scrape reads at one of these levels. */
+    public static CgroupFile[] of(Level... levels) {
+        return Stream.of(values())
+                .filter(file -> Stream.of(levels).anyMatch(file.levels::contains))
+                .toArray(CgroupFile[]::new);
     }
 
     /** All cgroups share the keys. */

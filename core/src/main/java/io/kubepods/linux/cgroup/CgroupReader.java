@@ -9,7 +9,6 @@ import io.kubepods.linux.kernel.ValueReader;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * Reads the files of cgroups into their samples.
@@ -61,7 +60,6 @@ public final class CgroupReader {
 
     private boolean parentCountsEvents = true;
     private boolean hasSwap = true;
-    private Consumer<Cgroup> onNewEvents = cgroup -> {};
 
     public CgroupReader(KernelFiles files, ErrorCounts readErrors, ErrorCounts malformed) {
         this.files = files;
@@ -85,9 +83,6 @@ public final class CgroupReader {
                 continue;
             }
             Outcome outcome = readFile(cgroup, file, now);
-            if (file == CgroupFile.MEMORY_EVENTS && cgroup.hasNewEvents()) {
-                onNewEvents.accept(cgroup);
-            }
             boolean isInEveryCgroup = file == CgroupFile.CPU_STAT || file == CgroupFile.CGROUP_EVENTS;
             if (isInEveryCgroup && outcome == Outcome.MISSING) {
                 exists &= exists(cgroup, now);
@@ -262,16 +257,6 @@ public final class CgroupReader {
             totals.put(FILES[i], new Totals(reads[i], nanos[i], unknownKeys[i]));
         }
         return totals;
-    }
-
-    /** How often a file was read, in all cgroups together. */
-    public long reads(CgroupFile file) {
-        return reads[file.ordinal()];
-    }
-
-    /** @param listener gets each cgroup whose memory.events had new events or could not be read */
-    public void onNewEvents(Consumer<Cgroup> listener) {
-        onNewEvents = listener;
     }
 
     private KernelFile file(Cgroup cgroup, CgroupFile which) {

@@ -9,12 +9,12 @@ import io.kubepods.linux.kernel.KernelDirectory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
 
 /**
  * The existing cgroups, from the root to the containers. A walk lists their directories, and reports new and deleted cgroups to the
- * {@link Listener}. Listing an unchanged directory again allocates nothing.
+ * {@link CgroupListener}. Listing an unchanged directory again allocates nothing.
  *
  * <p>In each tick, {@link #refresh} visits the tree, and lists the cgroups in which inotify has seen a change. A listing removes the children
  * that are gone, and adds the new ones. Now and then, {@link #searchEverywhere} also looks outside the kubepods trees. A {@link Walk} says how
@@ -33,19 +33,13 @@ public final class CgroupTree {
     /** A new container is listed this often to find crun's inner cgroup, which is created shortly after the scope. */
     static final int LISTINGS_FOR_INNER = 5;
 
-    /** Receives new and deleted cgroups. Descendants are reported as deleted before their parent. */
-    public interface Listener {
-        void appeared(Cgroup cgroup);
-
-        void vanished(Cgroup cgroup);
-    }
-
     private final KernelDirectories directories;
     private final ErrorCounts errors;
-    private final Listener listener;
+    private final HeapCapacity capacity;
     private final Cgroup root;
     private final CgroupWatches watches = new CgroupWatches();
     private final NewSubdirectories listing;
+    private final KnownCgroups known;
     private final Overload overload;
 
     /** True if the next refresh must walk the tree, even if inotify reports no change. */
@@ -56,9 +50,6 @@ public final class CgroupTree {
 
     private boolean isListingIncomplete;
     private int searches;
-    private int kubepodsTrees;
-    private int unknown;
-    private int size;
 
     public CgroupTree(
             KernelDirectories directories,
@@ -66,13 +57,15 @@ public final class CgroupTree {
             ErrorCounts errors,
             HeapCapacity capacity,
             PodFacts pods,
-            Listener listener) {
+            CgroupListener listener) {
         this.directories = directories;
         this.errors = errors;
-        this.listener = listener;
+        this.capacity = capacity;
         this.root = Cgroup.root(KernelDirectory.bound(root));
         listing = new NewSubdirectories(directories);
-        overload = new Overload(this, capacity, pods, new AbandonedCgroups(directories, pods));
+        AbandonedCgroups abandoned = new AbandonedCgroups(directories, pods);
+        known = new KnownCgroups(watches, capacity, abandoned, listener);
+        overload = new Overload(known, capacity, pods, abandoned);
     }
 
     /**
@@ -100,28 +93,27 @@ public final class CgroupTree {
         if (hasChanged || mustWalkAgain || walk != Walk.CHANGES) {
             mustWalkAgain = false;
             isListingIncomplete = false;
-            int leftOutBefore = overload.containersLeftOut();
+            int leftOutBefore = capacity.leftOut();
             walkFromRoot(walk, now);
             if (hasRoleChanged) {
                 hasRoleChanged = false;
                 walkFromRoot(walk.atLeast(Walk.OUTSIDE_TOO), now);
             }
-            overload.makeRoomInHeap(leftOutBefore, walk, now);
+            if (capacity.leftOut() > 0) {
+                makeRoomInHeap(leftOutBefore, walk, now);
+            }
         }
-        overload.logShortage(now);
+        capacity.logShortage(now);
     }
 
-    void walkFromRoot(Walk walk, long now) {
+    private void walkFromRoot(Walk walk, long now) {
         visit(root, 0, walk, now);
     }
 
     /** Lists a cgroup if necessary, and then visits its children. */
     private void visit(Cgroup cgroup, int depth, Walk walk, long now) {
         overload.recheckAbandoned(cgroup, walk);
-        boolean isUpToDate = true;
-        if (mustList(cgroup, walk)) {
-            isUpToDate = list(cgroup, walk, now);
-        }
+        boolean isUpToDate = !mustList(cgroup, walk) || list(cgroup, walk, now);
         if (cgroup.role() != Role.OUTSIDE && !cgroup.isListingCurrent()) {
             mustWalkAgain = true;
         }
@@ -157,7 +149,7 @@ public final class CgroupTree {
     }
 
     /** Updates the children of one cgroup. Returns false if it was removed or cannot be listed. */
-    boolean list(Cgroup cgroup, Walk walk, long now) {
+    private boolean list(Cgroup cgroup, Walk walk, long now) {
         cgroup.listingStarted();
         int result = listing.read(cgroup, walk);
         if (overload.makeRoomInPod(cgroup, listing, walk)) {
@@ -171,9 +163,25 @@ public final class CgroupTree {
             return false; // keeps the known children, because none was seen to be deleted
         }
         removeUnlistedChildren(cgroup);
-        overload.addChildrenThatFit(cgroup, listing, walk); // calls add()
+        addNewChildren(cgroup, walk);
         cgroup.listingSucceeded();
         return true;
+    }
+
+    private void addNewChildren(Cgroup parent, Walk walk) {
+        long[] abandonedIds = overload.takeAbandonedPods(parent, listing, walk);
+        int beyondHeap = 0;
+        List<NewSubdirectory> found = listing.all();
+        for (int i = 0; i < found.size(); i++) {
+            CgroupName name = nameOf(parent, found.get(i).name());
+            if (name.role() == Role.CONTAINER && capacity.isFull()) {
+                beyondHeap++;
+            } else if (name.role() != Role.NESTED) { // a process in the container may create ten thousand
+                known.add(parent, found.get(i), name);
+            }
+        }
+        // Recorded last, because each added child has looked up whether it was left out before.
+        overload.recordLeftOut(parent, listing, abandonedIds, beyondHeap);
     }
 
     /** Removes a cgroup that was deleted, or that must be added again with another role. Returns true if it did. */
@@ -183,13 +191,13 @@ public final class CgroupTree {
             return false;
         }
         if (isDeleted(listingResult)) {
-            remove(cgroup);
+            known.remove(cgroup);
             return true;
         }
         if (hasOtherRole(parent, cgroup)) {
             hasRoleChanged = true;
             parent.markStale();
-            remove(cgroup);
+            known.remove(cgroup);
             return true;
         }
         return false;
@@ -203,49 +211,13 @@ public final class CgroupTree {
     private void removeUnlistedChildren(Cgroup cgroup) {
         for (int i = cgroup.childCount() - 1; i >= 0; i--) {
             if (!listing.hasChild(i)) {
-                remove(cgroup.childAt(i));
+                known.remove(cgroup.childAt(i));
             }
         }
     }
 
     private static boolean isDeleted(int result) {
         return result == -Errno.ENOENT || result == -Errno.ENODEV || result == -Errno.ENOTDIR;
-    }
-
-    void add(Cgroup parent, NewSubdirectory found) {
-        Cgroup child = parent.addChild(found.name(), nameOf(parent, found.name()), found.inode());
-        if (child.role().isWatched()) {
-            watches.watch(child);
-        }
-        count(child, 1);
-        overload.added(child);
-        listener.appeared(child);
-    }
-
-    /** Removes a cgroup and its descendants. */
-    void remove(Cgroup cgroup) {
-        Objects.requireNonNull(cgroup.parent()).removeChild(cgroup);
-        release(cgroup);
-    }
-
-    private void release(Cgroup cgroup) {
-        for (int i = cgroup.childCount() - 1; i >= 0; i--) {
-            release(cgroup.childAt(i));
-        }
-        cgroup.removeChildren();
-        watches.forget(cgroup);
-        count(cgroup, -1);
-        overload.removed(cgroup);
-        listener.vanished(cgroup);
-    }
-
-    private void count(Cgroup cgroup, int by) {
-        size += by;
-        switch (cgroup.role()) {
-            case KUBEPODS -> kubepodsTrees += by;
-            case UNKNOWN -> unknown += by;
-            default -> {}
-        }
     }
 
     /**
@@ -276,6 +248,26 @@ public final class CgroupTree {
         return nameOf(parent, path.substring(path.lastIndexOf('/') + 1)).role() != cgroup.role();
     }
 
+    /**
+     * Makes room for the containers that a walk has left out. Abandoned containers go first, and then those of the largest namespace.
+     *
+     * @param leftOutBefore the number of such containers before the walk
+     */
+    private void makeRoomInHeap(int leftOutBefore, Walk walk, long now) {
+        if (leftOutBefore == 0 || walk == Walk.RECHECK) {
+            overload.leaveOutAbandonedContainers(root);
+            walkFromRoot(walk == Walk.CHANGES ? Walk.OUTSIDE_TOO : Walk.SEARCH, now);
+        }
+        boolean isDue = walk != Walk.CHANGES || capacity.leftOut() > leftOutBefore;
+        if (isDue && capacity.leftOut() > 0 && capacity.isFull()) {
+            for (Cgroup parent : overload.shareBetweenNamespaces(root)) {
+                if (parent.leftOut().beyondHeap() > 0) { // 0 if an earlier listing found it deleted
+                    capacity.admitOnlyOne(() -> list(parent, Walk.CHANGES, now));
+                }
+            }
+        }
+    }
+
     public Cgroup root() {
         return root;
     }
@@ -286,22 +278,22 @@ public final class CgroupTree {
     }
 
     public int kubepodsTrees() {
-        return kubepodsTrees;
+        return known.kubepodsTrees();
     }
 
     /** The number of directories below kubepods whose names are not recognised. */
     public int unknown() {
-        return unknown;
+        return known.unknown();
     }
 
     /** The number of known cgroups, outside and inside the kubepods trees. */
     public int size() {
-        return size;
+        return known.size();
     }
 
     /** The number of pods with more than {@link NewSubdirectories#MAX_CHILDREN} children. */
     public int podsWithTooManyChildren() {
-        return overload.podsWithTooManyChildren();
+        return known.podsWithTooManyChildren();
     }
 
     /** True if the last walk could not list a directory, because of too few descriptors or too little memory. */

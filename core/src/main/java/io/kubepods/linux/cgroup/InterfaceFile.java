@@ -90,11 +90,6 @@ public abstract sealed class InterfaceFile implements ValueReader.Values
         return state == State.FAILED;
     }
 
-    /** True if the last read found higher counters, or gave no values. */
-    final boolean mayHaveJustRisen() {
-        return !isKnown() || changedAt == knownAt;
-    }
-
     /** True if these counters are unknown, or have risen after {@code part} was read. */
     final boolean mayHaveRisenSince(InterfaceFile part) {
         return !isKnown() || changedAt > part.knownAt;

@@ -56,16 +56,6 @@ public final class IoStat extends InterfaceFile {
         return values[index * KEY_COUNT + key.ordinal()];
     }
 
-    /** A value of the disk with this device number; {@link Value#ABSENT} if the cgroup never used it. */
-    public long get(int device, Key key) {
-        for (int i = 0; i < size; i++) {
-            if (devices[i] == device) {
-                return value(i, key);
-            }
-        }
-        return Value.ABSENT;
-    }
-
     public static int major(int device) {
         return device >> MINOR_BITS;
     }

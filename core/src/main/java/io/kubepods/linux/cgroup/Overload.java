@@ -1,7 +1,6 @@
 package io.kubepods.linux.cgroup;
 
 import io.kubepods.linux.cgroup.CgroupName.Role;
-import io.kubepods.linux.cgroup.NewSubdirectories.NewSubdirectory;
 import java.util.List;
 import java.util.Objects;
 
@@ -16,36 +15,27 @@ import java.util.Objects;
  * </ul>
  */
 final class Overload {
-    private final CgroupTree tree;
+    private final KnownCgroups known;
     private final HeapCapacity capacity;
     private final PodFacts pods;
     private final AbandonedCgroups abandoned;
-    private int podsWithTooManyChildren;
 
-    Overload(CgroupTree tree, HeapCapacity capacity, PodFacts pods, AbandonedCgroups abandoned) {
-        this.tree = tree;
+    Overload(KnownCgroups known, HeapCapacity capacity, PodFacts pods, AbandonedCgroups abandoned) {
+        this.known = known;
         this.capacity = capacity;
         this.pods = pods;
         this.abandoned = abandoned;
     }
 
-    /** Adds the new subdirectories of a listing to the tree, and records which of them are left out. */
-    void addChildrenThatFit(Cgroup parent, NewSubdirectories listing, Walk walk) {
-        long[] abandonedIds = abandoned.takePodsFrom(listing, parent, walk);
-        int beyondHeap = 0;
-        List<NewSubdirectory> found = listing.all();
-        for (int i = 0; i < found.size(); i++) {
-            Role role = parent.name().child(found.get(i).name()).role();
-            if (role == Role.CONTAINER && capacity.isFull()) {
-                beyondHeap++;
-            } else if (role != Role.NESTED) { // a process in the container may create ten thousand
-                tree.add(parent, found.get(i));
-            }
-        }
-        // Recorded last, because each added child has looked up whether it was left out before.
-        countLeftOut(parent, -1);
+    /** Takes the abandoned pods out of a listing. Returns the sorted ids of all abandoned children. */
+    long[] takeAbandonedPods(Cgroup parent, NewSubdirectories listing, Walk walk) {
+        return abandoned.takePodsFrom(listing, parent, walk);
+    }
+
+    void recordLeftOut(Cgroup parent, NewSubdirectories listing, long[] abandonedIds, int beyondHeap) {
+        known.countLeftOut(parent, -1);
         parent.leftOut().listed(abandonedIds, beyondHeap, hasTooManyChildren(parent, listing));
-        countLeftOut(parent, 1);
+        known.countLeftOut(parent, 1);
     }
 
     private static boolean hasTooManyChildren(Cgroup cgroup, NewSubdirectories listing) {
@@ -63,47 +53,29 @@ final class Overload {
         return isDue;
     }
 
-    /**
-     * Makes room for the containers that a walk has left out. Abandoned containers go first, and then those of the largest namespace.
-     *
-     * @param leftOutBefore {@link #containersLeftOut} before the walk
-     */
-    void makeRoomInHeap(int leftOutBefore, Walk walk, long now) {
-        if (containersLeftOut() == 0) {
-            return;
-        }
-        if (leftOutBefore == 0 || walk == Walk.RECHECK) {
-            abandoned.findContainersBelow(tree.root());
-            removeAbandoned(tree.root());
-            tree.walkFromRoot(walk == Walk.CHANGES ? Walk.OUTSIDE_TOO : Walk.SEARCH, now);
-        }
-        boolean isDue = walk != Walk.CHANGES || containersLeftOut() > leftOutBefore;
-        if (isDue && containersLeftOut() > 0 && capacity.isFull()) {
-            shareBetweenNamespaces(now);
-        }
+    void leaveOutAbandonedContainers(Cgroup root) {
+        abandoned.findContainersBelow(root);
+        removeAbandoned(root);
     }
 
-    private void shareBetweenNamespaces(long now) {
-        RoomExchange exchange = RoomExchange.of(tree.root(), pods::namespaceOf);
+    /** Leaves out containers of the largest namespaces. Returns the parent of each container that may take their place. */
+    List<Cgroup> shareBetweenNamespaces(Cgroup root) {
+        RoomExchange exchange = RoomExchange.of(root, pods::namespaceOf);
         for (Cgroup container : exchange.leaving()) {
             Cgroup parent = Objects.requireNonNull(container.parent());
             parent.markStale();
-            tree.remove(container);
+            known.remove(container);
             parent.leftOut().containerMadeRoom();
             capacity.countLeftOut(1);
         }
-        for (Cgroup parent : exchange.entering()) {
-            if (parent.leftOut().beyondHeap() > 0) { // 0 if an earlier listing found it deleted
-                capacity.admitOnlyOne(() -> tree.list(parent, Walk.CHANGES, now));
-            }
-        }
+        return exchange.entering();
     }
 
     private void removeAbandoned(Cgroup cgroup) {
         for (int i = cgroup.childCount() - 1; i >= 0; i--) {
             Cgroup child = cgroup.childAt(i);
             if (cgroup.leftOut().isAbandoned(child.id())) {
-                tree.remove(child);
+                known.remove(child);
             } else {
                 removeAbandoned(child);
             }
@@ -115,7 +87,7 @@ final class Overload {
         boolean isAbandoned = walk.includes(Walk.OUTSIDE_TOO) && abandoned.checkPod(child, now);
         if (isAbandoned) {
             parent.leftOut().podAbandoned(child.id());
-            tree.remove(child);
+            known.remove(child);
         }
         return isAbandoned;
     }
@@ -127,35 +99,5 @@ final class Overload {
                 && !parent.role().isSlice()) {
             abandoned.recheck(parent);
         }
-    }
-
-    void added(Cgroup cgroup) {
-        capacity.count(cgroup, 1);
-    }
-
-    void removed(Cgroup cgroup) {
-        capacity.count(cgroup, -1);
-        countLeftOut(cgroup, -1);
-        cgroup.leftOut().parentRemoved();
-        abandoned.forget(cgroup);
-    }
-
-    /** @param sign 1 to add the cgroup's children to the node's totals, -1 to subtract them */
-    private void countLeftOut(Cgroup parent, int sign) {
-        capacity.countLeftOut(sign * parent.leftOut().beyondHeap());
-        podsWithTooManyChildren += parent.leftOut().hasTooMany() ? sign : 0;
-    }
-
-    /** The number of containers that do not fit into the heap. */
-    int containersLeftOut() {
-        return capacity.leftOut();
-    }
-
-    int podsWithTooManyChildren() {
-        return podsWithTooManyChildren;
-    }
-
-    void logShortage(long now) {
-        capacity.logShortage(now);
     }
 }

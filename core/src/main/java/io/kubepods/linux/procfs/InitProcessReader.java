@@ -9,11 +9,8 @@ import io.kubepods.linux.kernel.KernelFile;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.Recheck;
 import io.kubepods.linux.kernel.ValueReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,16 +26,10 @@ import org.jspecify.annotations.Nullable;
  * The kernel lists processes in the order in which they joined the cgroup (css_set_move_task, Linux 6.12).
  */
 public final class InitProcessReader {
-    /** The search for the first process ends after this many processes. In practice it is early in the list. */
-    private static final int MAX_SEARCHED = 1_024;
 
     /** The badness of at most this many processes of a container is computed. */
     public static final int MAX_COMPARED = 64;
 
-    /** The highest number of cgroups that are searched below a container without a process of its own. */
-    private static final int MAX_CGROUPS = 128;
-
-    private static final KernelFile.Name CGROUP_PROCS = new KernelFile.Name("cgroup.procs");
     static final KernelFile.Name STATUS = new KernelFile.Name("status");
 
     static final KernelFile.Name LIMITS = new KernelFile.Name("limits");
@@ -54,15 +45,12 @@ public final class InitProcessReader {
     private final long pageSize = PosixFiles.pageSize();
     private final PosixFiles posix;
     private final ValueReader reader;
-    private final KernelDirectories directories;
+    private final ProcessLister lister;
     private final Path procfs;
-    private final ProcessIds pids = new ProcessIds();
+    private final ProcessIds pids;
     private final ProcessMemory memory = new ProcessMemory();
     private final SingleValue adjustment = new SingleValue();
     private final LabelledNumbers openFilesLimit = new LabelledNumbers(OPEN_FILES);
-
-    /** True if {@link #pids} lacks processes, because the container has too many cgroups. */
-    private boolean isPidListTruncated;
 
     // Since beginSample().
     private boolean areHidden;
@@ -73,7 +61,8 @@ public final class InitProcessReader {
     public InitProcessReader(PosixFiles posix, ValueReader reader, KernelDirectories directories, Path procfs) {
         this.posix = posix;
         this.reader = reader;
-        this.directories = directories;
+        lister = new ProcessLister(reader, directories);
+        pids = lister.pids();
         this.procfs = procfs;
     }
 
@@ -83,7 +72,7 @@ public final class InitProcessReader {
             return null;
         }
         Candidate best = null;
-        for (int i = 0; i < Math.min(pids.size(), MAX_SEARCHED); i++) {
+        for (int i = 0; i < Math.min(pids.size(), ProcessLister.MAX_SEARCHED); i++) {
             KernelDirectory directory = directory(pids.get(i));
             ProcessStatus status = readStatus(directory, now);
             if (status.isComplete() && (status.isInit() || !pids.contains(status.parentPid()))) {
@@ -95,7 +84,7 @@ public final class InitProcessReader {
         }
         if (best == null) {
             // Count it here, because highestBadness() does not run for a container without a first process.
-            cappedContainers += isPidListTruncated || pids.size() > MAX_SEARCHED ? 1 : 0;
+            cappedContainers += lister.isTruncated() || pids.size() > ProcessLister.MAX_SEARCHED ? 1 : 0;
             return null;
         }
         KernelDirectory directory = KernelDirectory.bound(procfs.resolve(Integer.toString(best.pid)));
@@ -166,8 +155,8 @@ public final class InitProcessReader {
             return worst;
         }
         if (readPids(cgroup, now)) {
-            processCount = isPidListTruncated ? Value.ABSENT : pids.size();
-            cappedContainers += isPidListTruncated || pids.size() > MAX_COMPARED ? 1 : 0;
+            processCount = lister.isTruncated() ? Value.ABSENT : pids.size();
+            cappedContainers += lister.isTruncated() || pids.size() > MAX_COMPARED ? 1 : 0;
             for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {
                 if (pids.get(i) != init.pid()) {
                     worst = Math.max(worst, badness(pids.get(i), totalPages, now));
@@ -193,15 +182,13 @@ public final class InitProcessReader {
 
     /** True if the process is in the cgroup, and no other one. Then {@link #find} would find it again. */
     public boolean isAlone(InitProcess process, Cgroup cgroup, long now) {
-        pids.clear();
-        return appendPids(cgroup.directory(), now) && pids.size() == 1 && pids.get(0) == process.pid();
+        return lister.listOwn(cgroup, now) && pids.size() == 1 && pids.get(0) == process.pid();
     }
 
     /** True if one of the cgroup's own processes has this oom_score_adj. */
     public boolean hasProcessWith(long oomScoreAdj, Cgroup cgroup, long now) {
-        pids.clear();
-        appendPids(cgroup.directory(), now);
-        for (int i = 0; i < Math.min(pids.size(), MAX_SEARCHED); i++) {
+        lister.listOwn(cgroup, now);
+        for (int i = 0; i < Math.min(pids.size(), ProcessLister.MAX_SEARCHED); i++) {
             reader.read(
                     new KernelFile(directory(pids.get(i)), InitProcess.OOM_SCORE_ADJ, KernelFile.Use.RARELY),
                     adjustment,
@@ -248,57 +235,9 @@ public final class InitProcessReader {
         cappedContainers = 0;
     }
 
-    /** The result is valid until the next call of any method. */
-    ProcessIds list(Cgroup cgroup, long now) {
-        readPids(cgroup, now);
-        return pids;
-    }
-
-    /** Reads the processes of the cgroup. If it has none (systemd in a container), reads those of its descendants. */
     private boolean readPids(Cgroup cgroup, long now) {
-        pids.clear();
-        isPidListTruncated = false;
-        if (!appendPids(cgroup.directory(), now)) {
-            return false;
-        }
-        if (pids.size() == 0 && !pids.isOutsideOurNamespace()) {
-            List<KernelDirectory> below = below(cgroup.directory());
-            isPidListTruncated = below.size() == MAX_CGROUPS;
-            for (int i = 1; i < below.size() && pids.size() < MAX_SEARCHED; i++) {
-                appendPids(below.get(i), now); // skips a cgroup that was deleted meanwhile
-            }
-        }
-        areHidden |= pids.size() == 0 && pids.isOutsideOurNamespace();
-        return true;
-    }
-
-    /** The directory and its descendants, nearest first, at most {@link #MAX_CGROUPS}. */
-    private List<KernelDirectory> below(KernelDirectory top) {
-        List<KernelDirectory> found = new ArrayList<>();
-        found.add(top);
-        for (int i = 0; i < found.size() && found.size() < MAX_CGROUPS; i++) {
-            KernelDirectory above = found.get(i);
-            directories.list(above, (inode, names, from, to) -> {
-                if (found.size() < MAX_CGROUPS) {
-                    found.add(above.passing(new String(names, from, to - from, StandardCharsets.UTF_8)));
-                }
-            });
-        }
-        return found;
-    }
-
-    private boolean appendPids(KernelDirectory directory, long now) {
-        KernelFile file = new KernelFile(directory, CGROUP_PROCS, KernelFile.Use.IN_PIECES);
-        long offset = 0;
-        int length;
-        while ((length = reader.readText(file, offset, now)) > 0) {
-            pids.parse(reader.text(), length);
-            offset += length;
-        }
-        boolean wellFormed = pids.end();
-        if (length == 0 && !wellFormed) {
-            reader.countMalformed(file, now);
-        }
-        return length == 0;
+        boolean isRead = lister.list(cgroup, now);
+        areHidden |= isRead && lister.areHidden();
+        return isRead;
     }
 }

@@ -36,7 +36,7 @@ public final class OpenFilesReader {
     private final PosixFiles posix;
     private final ValueReader reader;
     private final Path procfs;
-    private final InitProcessReader processes;
+    private final ProcessLister processes;
     private final LabelledNumbers limits = new LabelledNumbers(InitProcessReader.OPEN_FILES, "Max open files # #");
     private final LabelledNumbers tableSize = new LabelledNumbers("FDSize: #");
     private int processesLeft;
@@ -56,7 +56,7 @@ public final class OpenFilesReader {
         this.posix = posix;
         this.reader = reader;
         this.procfs = procfs;
-        processes = new InitProcessReader(posix, reader, directories, procfs);
+        processes = new ProcessLister(reader, directories);
     }
 
     /** @param isThorough false in a tick, which reads few processes and lists no directory */
@@ -72,7 +72,8 @@ public final class OpenFilesReader {
 
     /** Returns null if no process has a known count. */
     public @Nullable Fullest search(Cgroup cgroup, long now) {
-        ProcessIds pids = processes.list(cgroup, now);
+        processes.list(cgroup, now);
+        ProcessIds pids = processes.pids();
         int read = Math.min(pids.size(), Math.min(MAX_READ, ALWAYS_READ + processesLeft));
         processesLeft -= Math.max(0, read - ALWAYS_READ);
         unchecked = read < pids.size() ? "only " + read + " of " + pids.size() + " processes were read" : null;

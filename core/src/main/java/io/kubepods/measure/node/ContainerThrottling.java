@@ -4,6 +4,7 @@ import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.needs.UsageObserver;
+import io.kubepods.measure.throttling.CpuCounters;
 import io.kubepods.measure.throttling.QuotaCounters;
 import io.kubepods.measure.throttling.StalledTime;
 
@@ -12,24 +13,30 @@ public final class ContainerThrottling {
     private final ContainerState container;
     private final QuotaCounters counters = new QuotaCounters();
     private final StalledTime stalled = new StalledTime();
+    private final CpuCounters ofTick = new CpuCounters();
 
     ContainerThrottling(ContainerState container) {
         this.container = container;
     }
 
+    /** Passes the files that this tick has read on to the container's {@code ContainerCpu}. */
+    public void addTick(long previousTick, long now, boolean sharesPodLimit) {
+        update();
+        ofTick.set(
+                container.usageMicros(),
+                counter(CpuStat.NR_PERIODS),
+                counter(CpuStat.NR_THROTTLED),
+                stalled.byOwnAndPodMicros());
+        container.cpu().add(previousTick, now, ofTick, container.cpuMax(), sharesPodLimit);
+    }
+
     /** Updates the counters and the stalled time from the files that were read last. */
-    public void updateFromAllQuotas() {
+    public void update() {
         if (!container.isPartlyUnreadable(CgroupFile.CPU_MAX)) { // otherwise the cgroup with the quota is unknown
             counters.read(container.cpuLevel());
         }
         PodState pod = container.pod();
         stalled.read(container.cgroup(), container.inner(), pod.cgroup(), pod.throttledMicros());
-    }
-
-    /** Does the same without cpu.stat.local. Only for a container with one cgroup, which no other quota can throttle. */
-    public void updateFromOwnQuota() {
-        counters.read(container.cgroup());
-        stalled.readOwn(container.cgroup());
     }
 
     /**
@@ -54,7 +61,7 @@ public final class ContainerThrottling {
         boolean isCounted = stalled.isReported()
                 || container.cpuMax().hasQuota()
                 || container.pod().throttledMicros() != Value.ABSENT;
-        return isCounted && !Double.isNaN(container.effectiveCpuLimit()) ? stalled.exportedMicros() : Value.ABSENT;
+        return isCounted && !Double.isNaN(container.effectiveCpuLimit()) ? stalled.micros() : Value.ABSENT;
     }
 
     /**

@@ -2,8 +2,6 @@ package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
-import io.kubepods.linux.cgroup.CgroupReader;
-import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.measure.throttling.ThrottleWindow;
 
 /** The rules for reading the CPU limit of a pod or container, if inotify has reported no write. */
@@ -25,30 +23,16 @@ final class CpuLimitReads {
      * True if the limit must be read in this tick.
      *
      * @param periods nr_periods of this tick, which the window does not have yet
-     * @param reads how often cpu.stat was read before
+     * @param ticks in which the cgroup was read before
      */
-    static boolean isDue(Cgroup cgroup, ThrottleWindow window, long periods, int reads) {
-        if (reads < TICKS_AS_NEW) {
+    static boolean isDue(Cgroup cgroup, ThrottleWindow window, long periods, long ticks) {
+        if (ticks < TICKS_AS_NEW) {
             return true;
         }
         if (window.isEmpty()) {
-            return window.isActive(periods); // the first period in a minute may come from a new quota
+            return window.hasNewPeriods(periods); // the first period in a minute may come from a new quota
         }
         int between = cgroup.isWatched() ? TICKS_BETWEEN : TICKS_BETWEEN_UNWATCHED;
-        return (reads + cgroup.id()) % between == 0; // not all cgroups in one tick
-    }
-
-    /** Always true without inotify, because then cpu.stat is the only sign of a new quota. */
-    static boolean mayHaveQuota(CgroupReader reader, Cgroup cgroup, long now) {
-        return !cgroup.isWatched() || hasQuota(reader, cgroup, now);
-    }
-
-    /** Reads cpu.max only if it is not known. */
-    static boolean hasQuota(CgroupReader reader, Cgroup cgroup, long now) {
-        CgroupSample sample = cgroup.sample();
-        if (!sample.isKnown(CgroupFile.CPU_MAX)) {
-            reader.read(cgroup, FILES, now);
-        }
-        return sample.cpuMax().hasQuota();
+        return (ticks + cgroup.id()) % between == 0; // not all cgroups in one tick
     }
 }

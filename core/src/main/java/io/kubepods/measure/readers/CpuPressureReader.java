@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Measures how long containers wait for CPUs that others use. It reads each container's cpu.pressure every ten seconds.
  *
- * <p>While the node is short of CPU, it reads the containers that have waited every second. If one is delayed, it also reads the CPU time of the
- * busy containers and services, to find the cause.
+ * <p>While the node is short of CPU, it reads the containers that have waited every second. If one is delayed, it also notes what the
+ * containers and services use, to find the cause.
  */
 final class CpuPressureReader {
     static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
@@ -34,13 +34,12 @@ final class CpuPressureReader {
 
     /** This reader's notes about one container. */
     private static final class Track {
-        private final CpuReader cpu;
-        private final BusyTime busy = new BusyTime();
+        private final ContainerState container;
         private boolean hasInterval;
         private long intervalStart;
 
-        Track(CpuReader cpu) {
-            this.cpu = cpu;
+        Track(ContainerState container) {
+            this.container = container;
         }
 
         boolean isIntervalOver(long now) {
@@ -60,15 +59,19 @@ final class CpuPressureReader {
         this.users = users;
     }
 
-    void add(CpuReader container) {
+    void add(ContainerState container) {
         tracks.add(new Track(container));
     }
 
-    void remove(CpuReader container) {
-        tracks.removeIf(track -> track.cpu == container);
+    void remove(ContainerState container) {
+        tracks.removeIf(track -> track.container == container);
     }
 
-    /** @param throttledMicros of all containers so far, summed over CPUs */
+    /**
+     * Pressure includes throttling, which is subtracted. So the containers must have the throttled time of this tick.
+     *
+     * @param throttledMicros of all containers so far, summed over CPUs
+     */
     void tick(long now, long throttledMicros) {
         if (!shortages.isDue(now)) {
             return;
@@ -82,32 +85,29 @@ final class CpuPressureReader {
         users.addWait(now, waited);
         if (users.hasWaits()) {
             for (int i = 0; i < tracks.size(); i++) {
-                readUse(tracks.get(i), waited, now);
+                addUse(tracks.get(i).container, waited, now);
             }
             services.read(now, waited);
         }
     }
 
     /**
-     * Returns the seconds for which the container has waited for others in this shortage. The pressure is only read together with cpu.stat,
-     * because the throttled time must be subtracted.
+     * Returns the seconds for which the container has waited for others in this shortage.
      *
      * @param shortage null if the node has enough CPU
      */
     private double readIfDue(Track track, @Nullable ShortageStep shortage, long now) {
-        if (track.cpu.isKnownSandbox()) {
+        if (UsageReader.isKnownSandbox(track.container)) {
             return 0;
         }
-        if (shortage != null && track.cpu.container().cpu().neighbours().hasWaited()) {
-            track.cpu.read();
+        if (shortage != null && track.container.cpu().neighbours().hasWaited()) {
             return read(track, shortage, now);
         }
-        boolean isDue = track.isIntervalOver(now) && track.cpu.wasReadWithin(CpuShortageReader.MIN_STEP_NANOS);
-        return isDue ? read(track, null, now) : 0;
+        return track.isIntervalOver(now) ? read(track, null, now) : 0;
     }
 
     private double read(Track track, @Nullable ShortageStep shortage, long now) {
-        ContainerState container = track.cpu.container();
+        ContainerState container = track.container;
         NeighbourWaits waits = container.cpu().neighbours();
         reader.readInto(sample, container.cgroup(), PRESSURE, now);
         long full = sample.pressure(CgroupFile.CPU_PRESSURE).fullMicros();
@@ -120,15 +120,9 @@ final class CpuPressureReader {
         return waits.addPressure(now, container.hasQuotaAbovePod() ? Value.ABSENT : full, weight, shortage);
     }
 
-    /** Only a busy container is read for this, because the others cannot be the cause. */
-    private static void readUse(Track track, double waitedSeconds, long now) {
-        if (track.cpu.isKnownSandbox()) {
-            return;
+    private static void addUse(ContainerState container, double waitedSeconds, long now) {
+        if (!UsageReader.isKnownSandbox(container)) {
+            container.cpu().neighbours().addUse(now, waitedSeconds);
         }
-        NeighbourWaits waits = track.cpu.container().cpu().neighbours();
-        if (track.busy.isRecent(now, waits.lastCores())) {
-            track.cpu.read();
-        }
-        waits.addUse(now, waitedSeconds);
     }
 }

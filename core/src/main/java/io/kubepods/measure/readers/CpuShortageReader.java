@@ -16,7 +16,7 @@ final class CpuShortageReader {
     private static final Logger log = LoggerFactory.getLogger(CpuShortageReader.class);
 
     /** Shorter ticks are added up to steps of about a second. */
-    static final long MIN_STEP_NANOS = 950_000_000L;
+    private static final long MIN_STEP_NANOS = 950_000_000L;
 
     /** In a longer step, one long wait cannot be told from many short ones. */
     private static final long MAX_STEP_NANOS = 2_500_000_000L;

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Reads the files of cgroups that an {@link Extra} names. */
 final class ExtraReader {
-    private static final CgroupFile[] ALL = ScrapeReader.allExcept(CgroupFile.IO_STAT);
+    private static final CgroupFile[] ALL = CgroupFile.of(CgroupFile.Level.POD, CgroupFile.Level.CONTAINER);
     private static final CgroupFile[] DISKS = {CgroupFile.IO_STAT};
     private static final CgroupFile[] CPU_PRESSURE = {CgroupFile.CPU_PRESSURE};
     private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
@@ -117,7 +117,7 @@ final class ExtraReader {
         reader.read(model.shownSystemCgroups(), files, now);
         for (ContainerState sandbox : model.shownSandboxes()) {
             reader.read(sandbox, files, now);
-            sandbox.throttling().updateFromAllQuotas();
+            sandbox.throttling().update();
         }
     }
 

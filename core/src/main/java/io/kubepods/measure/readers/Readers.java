@@ -24,18 +24,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the readers, tells them about new and deleted cgroups, and runs those that read in a tick. */
 public final class Readers {
+    private static final CgroupFile[] EVENTS = {CgroupFile.MEMORY_EVENTS};
+
     private final PosixFiles posix;
     private final CgroupTree tree;
     private final CgroupReader cgroups;
     private final NodeModel model;
-    private final EventsReader events;
-    private final CpuSchedule cpu;
+    private final UsageReader usage;
+    private final CpuPressureReader cpuPressure;
     private final CpuShortageReader shortages;
     private final ServiceCpuReader services;
     private final PeriodSampler periods;
     private final WaitsReader waits;
     private final MemoryReader memories;
-    private final WorkingSetReader workingSets;
     private final LimitsReader limits;
     private final HostReader host;
     private final InitProcessReader processes;
@@ -62,13 +63,12 @@ public final class Readers {
         host = new HostReader(posix, values, cgroups, procfs, MemoryReader::isService);
         MachineReader machine = new MachineReader(posix, values, cgroups, procfs, tree.root());
         model = new NodeModel(machine.kernel(), PosixFiles.pageSize(), machine.memory, machine.auditor, host);
-        events = new EventsReader(model, cgroups);
+        usage = new UsageReader(model, cgroups, host);
         shortages = new CpuShortageReader(cgroups, tree.root(), host);
         services = new ServiceCpuReader(cgroups, model.cpuUsers);
-        cpu = new CpuSchedule(cgroups, new CpuPressureReader(cgroups, shortages, services, model.cpuUsers));
+        cpuPressure = new CpuPressureReader(cgroups, shortages, services, model.cpuUsers);
         periods = new PeriodSampler(cgroups);
         memories = new MemoryReader(cgroups);
-        workingSets = new WorkingSetReader(cgroups);
         waits = new WaitsReader(model, cgroups, memories);
         doesAnyWaitForIo = waits::doesAnyWaitForIo;
         limits = new LimitsReader(posix, values, directories, procfs);
@@ -78,7 +78,6 @@ public final class Readers {
                 model,
                 cgroups,
                 machine,
-                events,
                 memories,
                 limits,
                 new ContainerProcesses(posix, tree, processes, machine.memory),
@@ -86,19 +85,31 @@ public final class Readers {
                 new ExtraReader(model, machine.memory, cgroups, system, processes));
     }
 
-    /** Reads what must be read in each tick: OOM kills and throttling, and what is due of the rest. */
+    /** The reads of one tick, in their order. */
     public void tick(long now) {
         tickTime = now;
-        tree.watches().drainWritten(limitWritten);
-        events.tick(now);
-        cpu.tick(now, host.waitingByStealTime());
-        for (int i = 0; i < model.containers().size(); i++) {
-            workingSets.read(model.containers().get(i), now);
+        // In every tick:
+        tree.watches().drainWritten(limitWritten); // the limits that inotify has reported
+        readMemoryEvents(now); // memory.events
+        usage.tick(now); // cpu.stat and memory.current
+
+        // Each of these has its own intervals, and reads more while something is wrong:
+        cpuPressure.tick(now, usage.throttledMicros()); // cpu.pressure
+        waits.tick(now); // memory.pressure and io.pressure
+        host.tick(doesAnyWaitForIo, now); // the machine's steal time and disks
+        memories.tick(now); // memory.current and memory.stat, for the history
+        limits.tick(tree.watches().takePidsEvent(), now); // open files, threads and /dev/shm
+    }
+
+    /**
+     * Reads parents before children, so that a child's counters are never behind its parent's. {@link CgroupReader} skips a child's file unless
+     * the parent's has risen. So on a calm node, this reads only the file of kubepods.
+     */
+    private void readMemoryEvents(long now) {
+        cgroups.read(model.slices(), EVENTS, now);
+        for (int i = 0; i < model.pods().size(); i++) {
+            PodFiles.read(cgroups, model.pods().get(i), EVENTS, now);
         }
-        waits.tick(now);
-        host.tick(doesAnyWaitForIo, now);
-        memories.tick(now);
-        limits.tick(tree.watches().takePidsEvent(), now);
     }
 
     private void limitWritten(Cgroup cgroup) {
@@ -107,8 +118,6 @@ public final class Readers {
             PodFiles.read(cgroups, pod, CgroupFile.oomLimits(), tickTime);
             // Both of crun's levels, or the quota would seem to move.
             PodFiles.read(cgroups, pod, CpuLimitReads.FILES, tickTime);
-            events.check(pod);
-            cpu.podChanged(pod);
         }
     }
 
@@ -126,16 +135,11 @@ public final class Readers {
         ContainerState container = model.add(cgroup);
         memories.add(cgroup, container, now);
         if (container != null) {
-            cpu.add(container);
+            cpuPressure.add(container);
             waits.add(container, tickTime);
             container.setLimits(limits.add(container, now));
         } else {
             limits.add(cgroup);
-        }
-        PodState pod = model.podOf(cgroup);
-        if (pod != null) {
-            events.check(pod);
-            cpu.podChanged(pod);
         }
         return container;
     }
@@ -152,11 +156,10 @@ public final class Readers {
     public void remove(Cgroup cgroup) {
         services.remove(cgroup);
         model.cpuUsers.remove(cgroup, model.containerOf(cgroup));
-        PodState pod = model.podOf(cgroup);
         ContainerState container = model.containerOf(cgroup);
         if (container != null) {
             scrapes.remove(container);
-            cpu.remove(container);
+            cpuPressure.remove(container);
             waits.remove(container);
         }
         periods.forget(cgroup);
@@ -166,9 +169,6 @@ public final class Readers {
         cgroup.close(posix);
         system.remove(cgroup);
         model.remove(cgroup);
-        if (pod != null) {
-            cpu.podChanged(pod);
-        }
     }
 
     public NodeModel model() {

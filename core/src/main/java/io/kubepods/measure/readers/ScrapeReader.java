@@ -10,7 +10,6 @@ import io.kubepods.measure.limits.LimitsReader;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
@@ -19,27 +18,9 @@ import java.util.Set;
 
 /** Reads the files that a scrape or report shows, such as memory.current and memory.stat for the working set. */
 public final class ScrapeReader {
-    /** Pods and containers get most files, among them memory.current and memory.stat. The others are {@linkplain Extra read on demand}. */
-    private static final CgroupFile[] POD_FILES = allExcept(
-            CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.MEMORY_PEAK, CgroupFile.MEMORY_SWAP_CURRENT);
-
-    private static final CgroupFile[] CONTAINER_FILES = allExcept(
-            CgroupFile.IO_STAT, CgroupFile.MEMORY_SWAP_EVENTS, CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE);
-
-    private static final CgroupFile[] SLICE_FILES = {
-        CgroupFile.CPU_MAX,
-        CgroupFile.CPU_WEIGHT,
-        CgroupFile.MEMORY_CURRENT,
-        CgroupFile.MEMORY_STAT,
-        CgroupFile.MEMORY_MAX,
-        CgroupFile.MEMORY_LOW,
-        CgroupFile.MEMORY_MIN,
-        CgroupFile.MEMORY_EVENTS,
-        CgroupFile.MEMORY_EVENTS_LOCAL,
-        CgroupFile.CPU_PRESSURE,
-        CgroupFile.MEMORY_PRESSURE,
-        CgroupFile.IO_PRESSURE
-    };
+    private static final CgroupFile[] SLICE_FILES = CgroupFile.of(CgroupFile.Level.SLICE);
+    private static final CgroupFile[] POD_FILES = CgroupFile.of(CgroupFile.Level.POD);
+    private static final CgroupFile[] CONTAINER_FILES = CgroupFile.of(CgroupFile.Level.CONTAINER);
 
     /** The files that identify a sandbox. It has no series of its own except in {@code /metrics/cadvisor}. */
     private static final CgroupFile[] SANDBOX_FILES = {
@@ -57,7 +38,6 @@ public final class ScrapeReader {
     private final NodeModel model;
     private final CgroupReader reader;
     private final MachineReader machine;
-    private final EventsReader events;
     private final MemoryReader memories;
     private final LimitsReader limits;
     private final ContainerProcesses processes;
@@ -79,7 +59,6 @@ public final class ScrapeReader {
             NodeModel model,
             CgroupReader reader,
             MachineReader machine,
-            EventsReader events,
             MemoryReader memories,
             LimitsReader limits,
             ContainerProcesses processes,
@@ -88,7 +67,6 @@ public final class ScrapeReader {
         this.model = model;
         this.reader = reader;
         this.machine = machine;
-        this.events = events;
         this.memories = memories;
         this.limits = limits;
         this.processes = processes;
@@ -96,20 +74,11 @@ public final class ScrapeReader {
         this.extras = extras;
     }
 
-    /** Also leaves out memory.swap.peak, which only {@link MemoryNeeds} needs. */
-    static CgroupFile[] allExcept(CgroupFile... others) {
-        return Arrays.stream(CgroupFile.values())
-                .filter(file ->
-                        file != CgroupFile.MEMORY_SWAP_PEAK && !List.of(others).contains(file))
-                .toArray(CgroupFile[]::new);
-    }
-
     /** Reads all files that may have changed, from the machine down to the containers. Returns false if a cgroup was deleted meanwhile. */
     public boolean readAll(long time) {
         now = time;
         hasNewCgroup = false;
         doneExtras.clear();
-        events.readAllInNextTick();
         processes.beginSample();
         machine.read(now);
         readSlices();
@@ -177,7 +146,7 @@ public final class ScrapeReader {
     /** Passes on the values that ticks also read, so that no series of this scrape is behind another. */
     private void addValues(ContainerState container) {
         CgroupSample sample = container.cgroup().sample();
-        container.throttling().updateFromAllQuotas();
+        container.throttling().update();
         container
                 .workingSetPeak()
                 .addStat(now, sample.single(CgroupFile.MEMORY_CURRENT), sample.memoryStat(MemoryStat.INACTIVE_FILE));
@@ -225,10 +194,7 @@ public final class ScrapeReader {
             case SWAP_EVENTS -> extras.swapEvents(now);
             case SANDBOX_MEMORY -> extras.sandboxMemory(model.containers(), now);
             case USAGE_OF_OTHER_CGROUPS -> extras.usageOfOthers(now);
-            case ALL_OF_OTHER_CGROUPS -> {
-                extras.allOfOthers(now);
-                events.readAllInNextTick();
-            }
+            case ALL_OF_OTHER_CGROUPS -> extras.allOfOthers(now);
             case DISKS -> {
                 model.setDiskNames(machine.readDiskNames(now));
                 extras.disks(now);

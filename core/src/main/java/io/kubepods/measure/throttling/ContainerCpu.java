@@ -24,7 +24,7 @@ public final class ContainerCpu {
     private final CpuHistory history = new CpuHistory();
     private final HourlyIncrease bursts = new HourlyIncrease();
 
-    private boolean hasCounters;
+    private long ticks;
 
     /** The end of the container's {@linkplain Delay#START first minutes}. */
     private long startEndsAt;
@@ -39,12 +39,11 @@ public final class ContainerCpu {
     /**
      * Adds the counters of a tick. Both times are from {@link System#nanoTime()}.
      *
-     * @param previousTick the node's previous tick, even if the container was not read in it
+     * @param previousTick the node's previous tick
      * @param sharesPodLimit true if the pod's limit can throttle the container while it stays within its own
      */
     public void add(long previousTick, long now, CpuCounters counters, CpuMax limit, boolean sharesPodLimit) {
-        window.skipIdleTime(previousTick);
-        if (!hasCounters) {
+        if (ticks++ == 0) {
             begin(previousTick, now);
         }
         window.add(now, counters, limit, pod.window().newStops());
@@ -65,7 +64,6 @@ public final class ContainerCpu {
     }
 
     private void begin(long previousTick, long now) {
-        hasCounters = true;
         startEndsAt = now;
         if (isSeenFromBirth) {
             window.startAtZero(previousTick);
@@ -83,6 +81,11 @@ public final class ContainerCpu {
                 sharesPodLimit ? pod.counters().periods() : Value.ABSENT,
                 sharesPodLimit ? pod.counters().throttledPeriods() : Value.ABSENT,
                 counters.throttledMicros());
+    }
+
+    /** How often {@link #add} was called. */
+    public long ticks() {
+        return ticks;
     }
 
     /** The last minute, whose {@linkplain ThrottleWindow#ratio ratio} is the throttle ratio. */

@@ -3,7 +3,6 @@ package io.kubepods.measure.throttling;
 import io.kubepods.measure.Known;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -125,15 +124,6 @@ public final class ContentionDelay {
     public double seconds() {
         double longest = history == null || usualShare >= ALWAYS_WAITING ? 0 : history.lastMinute.highest(now);
         return longest > 0 ? longest : Double.NaN;
-    }
-
-    /** The longest delay that has recurred and is not over; 0 if there is none. */
-    public double recurringSeconds() {
-        if (history == null || history.minutes.highest(now) == 0) {
-            return 0;
-        }
-        double recent = Collections.max(history.minutes.toList(now).subList(0, Delay.RECENT_MINUTES));
-        return Math.min(history.minutes.recurring(now), recent);
     }
 
     /** Returns null if there was no delay in the last minutes. */

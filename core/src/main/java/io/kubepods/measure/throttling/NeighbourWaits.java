@@ -80,11 +80,6 @@ public final class NeighbourWaits {
         return crowding.hasWaited();
     }
 
-    /** The use between the last two reads of cpu.stat, which are up to five seconds apart; NaN if unknown. */
-    public double lastCores() {
-        return lastCores;
-    }
-
     /** The use after the container's first minutes. */
     public ShortageUse useInShortage() {
         return useInShortage;

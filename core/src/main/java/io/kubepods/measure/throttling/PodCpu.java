@@ -11,16 +11,17 @@ public final class PodCpu {
     private final CpuCounters counters = new CpuCounters();
     private @Nullable DelayEstimator estimator;
     private @Nullable Cgroup lastCgroup;
+    private long ticks;
     private boolean hasLimitChanged;
     private long limitChangedAt;
 
     /**
      * Adds the values that this tick has read of the pod's cgroup. They are not compared with those of another cgroup.
      *
-     * @param previousTick the node's previous tick, even if the pod was not read in it
+     * @param previousTick the node's previous tick
      */
     public void add(long previousTick, long now, Cgroup cgroup) {
-        window.skipIdleTime(previousTick);
+        ticks++;
         if (lastCgroup == null && cgroup.isSeenFromBirth()) {
             window.startAtZero(previousTick);
         } else if (cgroup != lastCgroup) {
@@ -41,6 +42,11 @@ public final class PodCpu {
         if (estimator != null) {
             estimator.tick(window, sample.cpuMax(), counters.usageMicros(), 0);
         }
+    }
+
+    /** How often {@link #add} was called. */
+    public long ticks() {
+        return ticks;
     }
 
     /** The counters of the last tick. */

@@ -21,8 +21,6 @@ public final class StalledTime {
     private final Counter innerOwn = new Counter();
     private final Counter pod = new Counter();
     private long sum = Value.ABSENT; // less than any other value
-    /** Time that {@link #readOwn} has added and cpu.stat.local will include. */
-    private long ahead;
 
     private long byOwnAndPod;
 
@@ -63,22 +61,10 @@ public final class StalledTime {
         innerLocal.follow(inner, inner != null && inner.isSeenFromBirth());
         innerOwn.follow(inner, inner != null && inner.isSeenFromBirth());
         pod.follow(podCgroup, false); // the pod may have been throttled before the container existed
-        long before = Math.max(sum, 0) + ahead;
+        long before = Math.max(sum, 0);
         readStalled(local(scope), local(inner));
         long throttled = readThrottled(own(scope), own(inner), podMicros);
-        ahead = Math.max(0, before - Math.max(sum, 0));
-        byOwnAndPod += Math.min(Math.max(sum, 0) + ahead - before, throttled);
-    }
-
-    /**
-     * Call instead of {@link #read} if cpu.stat.local was not read. Only for a container with one cgroup in a pod without a quota: then both
-     * files have the same time.
-     */
-    public void readOwn(Cgroup scope) {
-        own.follow(scope, scope.isSeenFromBirth());
-        long more = own.increase(own(scope));
-        ahead += more;
-        byOwnAndPod += more;
+        byOwnAndPod += Math.min(Math.max(sum, 0) - before, throttled);
     }
 
     private static long own(@Nullable Cgroup cgroup) {
@@ -134,11 +120,6 @@ public final class StalledTime {
 
     /** The total in microseconds, summed over CPUs; {@link Value#ABSENT} if nothing was read yet. */
     public long micros() {
-        return sum == Value.ABSENT ? sum : sum + ahead;
-    }
-
-    /** Like {@link #micros}, but never ahead of cpu.stat.local, from which the next agent continues. */
-    public long exportedMicros() {
-        return isReported() ? sum : micros();
+        return sum;
     }
 }

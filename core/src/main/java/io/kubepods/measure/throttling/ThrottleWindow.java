@@ -123,22 +123,22 @@ public final class ThrottleWindow {
         long moreThrottled = difference(lastThrottled, nrThrottled);
         long moreMicros = difference(lastMicros, throttledMicros);
         boolean hasFallen = morePeriods < 0 || moreThrottled < 0 || moreMicros < 0;
-        boolean isDifference = lastPeriods != Value.ABSENT && !hasFallen && now - lastTime <= MAX_TICK_NANOS;
-
-        newNanos = isDifference ? now - lastTime : 0;
-        newPeriods = isDifference ? morePeriods : 0;
-        newThrottled = isDifference ? moreThrottled : 0;
-        newMicros = isDifference ? moreMicros : 0;
+        if (lastPeriods != Value.ABSENT && !hasFallen && now - lastTime <= MAX_TICK_NANOS) {
+            newNanos = now - lastTime;
+            newPeriods = morePeriods;
+            newThrottled = moreThrottled;
+            newMicros = moreMicros;
+        } else {
+            newNanos = newPeriods = newThrottled = newMicros = 0;
+            stops.forgetOpen();
+        }
+        stops.add(newThrottled, newMicros, stopsAbove);
         wasJustThrottled = moreThrottled != 0 || moreMicros != 0;
+
         lastTime = now;
         lastPeriods = nrPeriods;
         lastThrottled = nrThrottled;
         lastMicros = throttledMicros;
-
-        if (!isDifference) {
-            stops.forgetOpen();
-        }
-        stops.add(newThrottled, newMicros, stopsAbove);
         if (newPeriods > 0 || newThrottled > 0 || newMicros > 0) {
             storeLastTick(periodMicros > 0 ? periodMicros : DEFAULT_PERIOD_MICROS);
         }
@@ -171,13 +171,6 @@ public final class ThrottleWindow {
         tick(time, Value.ABSENT, Value.ABSENT, Value.ABSENT, 0, 0);
     }
 
-    /** Skips the ticks until this time. A cgroup is skipped only while it has no quota, so nothing was counted in them. */
-    void skipIdleTime(long time) {
-        if (time - lastTime > 0) {
-            lastTime = time;
-        }
-    }
-
     private static int toInt(long count) {
         return (int) Math.min(count, Integer.MAX_VALUE);
     }
@@ -186,9 +179,9 @@ public final class ThrottleWindow {
         return before == Value.ABSENT || after == Value.ABSENT ? 0 : after - before;
     }
 
-    /** True if the window has values, or will get some because this counter of periods has changed. */
-    public boolean isActive(long nrPeriods) {
-        return !isEmpty() || nrPeriods != lastPeriods;
+    /** True if this counter of periods differs from that of the last tick. */
+    public boolean hasNewPeriods(long nrPeriods) {
+        return nrPeriods != lastPeriods;
     }
 
     /** True if the window has throttled periods or throttled time. */

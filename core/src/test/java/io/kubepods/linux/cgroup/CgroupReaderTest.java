@@ -113,7 +113,8 @@ class CgroupReaderTest {
                 case CGROUP_EVENTS -> sample.cgroupEvents(CgroupEvents.POPULATED);
                 case CPU_PRESSURE, MEMORY_PRESSURE, IO_PRESSURE ->
                     sample.pressure(file).someMicros();
-                case IO_STAT -> sample.ioStat().get(IoStat.device(8, 0), IoStat.Key.RBYTES);
+                case IO_STAT ->
+                    sample.ioStat().size() == 0 ? Value.ABSENT : sample.ioStat().value(0, IoStat.Key.RBYTES);
                 default -> sample.single(file);
             };
             values.put(file, value);

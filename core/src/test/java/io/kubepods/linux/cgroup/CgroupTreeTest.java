@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CgroupTreeTest implements CgroupTree.Listener {
+class CgroupTreeTest implements CgroupListener {
     private static final String POD = "/" + podPath(1);
     private static final String CONTAINER = "/" + containerPath(1, 1);
 

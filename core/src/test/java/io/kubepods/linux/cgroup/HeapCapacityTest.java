@@ -30,7 +30,7 @@ class HeapCapacityTest {
         Set<String> seen = new TreeSet<>();
         PosixFiles posix = new PosixFiles();
         CgroupTree tree = new CgroupTree(
-                posix, node.cgroupfs, new ErrorCounts("errors_total"), room, PodFacts.NONE, new CgroupTree.Listener() {
+                posix, node.cgroupfs, new ErrorCounts("errors_total"), room, PodFacts.NONE, new CgroupListener() {
                     @Override
                     public void appeared(Cgroup cgroup) {
                         seen.add(cgroup.path().substring(1));

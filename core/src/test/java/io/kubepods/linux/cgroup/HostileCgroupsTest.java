@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pod creates ten thousand cgroups with arbitrary names wherever it can. The test counts how many of them the agent lists. */
-class HostileCgroupsTest implements CgroupTree.Listener {
+class HostileCgroupsTest implements CgroupListener {
     private static final int MANY = 10_000;
     private static final Path ROOT = Path.of("/cgroup");
     private static final String POD = podPath(1);

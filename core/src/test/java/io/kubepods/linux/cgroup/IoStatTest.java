@@ -32,7 +32,7 @@ class IoStatTest extends LiesToTheParser {
         for (int i = 0; i < file.size(); i++) {
             int device = file.device(i);
             for (IoStat.Key key : IoStat.Key.values()) {
-                long value = file.get(device, key);
+                long value = file.value(i, key);
                 if (value != Value.ABSENT) {
                     fields.put(IoStat.major(device) + ":" + IoStat.minor(device) + " " + key, value);
                 }
@@ -61,7 +61,7 @@ class IoStatTest extends LiesToTheParser {
                         "259:17 WBYTES", 458_752L,
                         "259:17 RIOS", 10L,
                         "259:17 WIOS", 745L));
-        assertEquals(Value.ABSENT, file.get(IoStat.device(8, 0), IoStat.Key.RIOS));
+        assertEquals(2, file.size());
     }
 
     /** The root cgroup on Linux 6.12, and any cgroup on 5.15. */

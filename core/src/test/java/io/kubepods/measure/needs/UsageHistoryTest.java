@@ -34,7 +34,7 @@ class UsageHistoryTest {
         assertEquals(0.1, history.exceeded(0), 0.1 * STEP);
     }
 
-    /** Some containers are read every fifth second. */
+    /** Ticks can be five seconds long. */
     @Test
     void readingsMayBeLong() {
         for (int i = 0; i < 12; i++) {

@@ -6,6 +6,7 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.sampler.NodeScenario;
@@ -76,9 +77,8 @@ class StalledTimeTest extends NodeScenario {
         assertEquals(3_080_000, stalled("api"));
     }
 
-    /** Then cpu.stat and cpu.stat.local have the same time, unless the kernel was adding to it between the two reads. */
     @Test
-    void ticksReadOneFileIfThePodHasNoQuota() {
+    void ticksReadTheLocalFileOnlyAfterThrottling() {
         node.write(POD, "cpu.max", "max 100000\n");
         limited(API);
         local(API, 0);
@@ -86,10 +86,12 @@ class StalledTimeTest extends NodeScenario {
         node.tick();
         node.tick();
         node.reads.clear();
+        node.tick();
+        assertFalse(node.reads.contains("cgroup/" + API + "/cpu.stat.local"));
         booked(API, 800_000);
         local(API, 790_000);
         node.tick();
-        assertFalse(node.reads.contains("cgroup/" + API + "/cpu.stat.local"), node.reads.toString());
+        assertTrue(node.reads.contains("cgroup/" + API + "/cpu.stat.local"));
         assertEquals(790_000, stalled("api"), "the next agent continues from cpu.stat.local");
         booked(API, 1_600_000);
         local(API, 1_600_000);

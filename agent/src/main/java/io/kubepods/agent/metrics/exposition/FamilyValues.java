@@ -1,15 +1,10 @@
 package io.kubepods.agent.metrics.exposition;
 
-import io.kubepods.agent.server.http.GzipBody;
 import io.prometheus.metrics.model.snapshots.Exemplar;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -23,26 +18,8 @@ final class FamilyValues {
     private static final Reference<double[]> NONE = new SoftReference<>(null);
     private static final double[] WRITTEN = {};
 
-    private static final long HASH_SEED = ThreadLocalRandom.current().nextLong();
-
-    /** Shorter families are not repeated. They compress better together with their neighbours. */
-    private static final int MIN_REPEATED = 256;
-
     /** Arrays have room for a multiple of this many rows, so that they still fit after pods have come and gone. */
     private static final int ROWS_PER_STEP = 32;
-
-    /**
-     * What was written last. Between two scrapes, most families do not change, so that their compressed form can be repeated.
-     *
-     * @param hash of the values. Keeping the values would take a new array in each scrape
-     * @param parts has a format after the values were the same in two scrapes
-     */
-    @SuppressWarnings("ArrayRecordComponent") // not compared
-    private record Latest(
-            EncodedLabels[] subjects,
-            EncodedLabels @Nullable [] sparsePoints,
-            long hash,
-            Map<Format, Reference<GzipBody.Part>> parts) {}
 
     /** The parts of a family that are the same in every scrape. */
     static final class Template {
@@ -54,8 +31,6 @@ final class FamilyValues {
         private final ProtobufFamily protobuf;
         /** The array of an earlier scrape, for reuse. The garbage collector takes it if the heap is small. */
         private final AtomicReference<Reference<double[]>> spare = new AtomicReference<>(NONE);
-
-        private volatile Reference<Latest> latest = new SoftReference<>(null);
 
         Template(Family<?> family) {
             name = family.metadata().getPrometheusName();
@@ -118,7 +93,7 @@ final class FamilyValues {
         exemplars[count - 1] = exemplar;
     }
 
-    /** Sets what protobuf has instead of the row that was added last. It must change only if that row changes. */
+    /** Sets what protobuf has instead of the row that was added last.  */
     void setHistogram(ProtobufMessage histogram) {
         if (histograms == null) {
             histograms = new ProtobufMessage[subjects.length];
@@ -180,61 +155,11 @@ final class FamilyValues {
         if (values.length == 0) {
             throw new IllegalStateException(name() + " has already been written");
         }
-        GzipBody body = buffer.compressed();
-        // An exemplar can change without its counter, because the kernel log may be read later.
-        Latest same = body == null || exemplars != null || count < MIN_REPEATED ? null : updateLatest();
-        if (same != null && body != null) {
-            repeat(same, buffer, body, format);
-        } else {
-            encode(buffer, format);
-        }
-        freeArray();
-    }
-
-    /** Returns what was written last if this is the same. Otherwise remembers this, and returns null. */
-    private @Nullable Latest updateLatest() {
-        long hash = hash();
-        Latest before = template.latest.get();
-        if (before != null
-                && before.hash == hash
-                && Arrays.equals(before.subjects, subjects)
-                && Arrays.equals(before.sparsePoints, sparsePoints)) {
-            return before;
-        }
-        template.latest = new SoftReference<>(new Latest(subjects, sparsePoints, hash, new ConcurrentHashMap<>()));
-        return null;
-    }
-
-    /** Each step is reversible, so one changed value always changes the result. Several do, except once in 2^64. */
-    private long hash() {
-        long hash = HASH_SEED;
-        for (int i = 0; i < count; i++) {
-            hash ^= Double.doubleToRawLongBits(values[i]);
-            hash = (hash ^ (hash >>> 32)) * 0x9E37_79B9_7F4A_7C15L;
-            hash = (hash ^ (hash >>> 29)) * 0xBF58_476D_1CE4_E5B9L;
-        }
-        return hash;
-    }
-
-    private void repeat(Latest latest, OutputBuffer buffer, GzipBody body, Format format) throws IOException {
-        buffer.end();
-        Reference<GzipBody.Part> known = latest.parts.get(format);
-        GzipBody.Part part = known == null ? null : known.get();
-        if (part != null) {
-            body.repeat(part);
-        } else {
-            body.beginPart();
-            encode(buffer, format);
-            buffer.end();
-            latest.parts.put(format, new SoftReference<>(body.endPart()));
-        }
-    }
-
-    private void encode(OutputBuffer buffer, Format format) throws IOException {
         if (format == Format.PROTOBUF) {
             template.protobuf.write(this, buffer);
         } else {
             template.text.write(this, buffer, format == Format.OPEN_METRICS);
         }
+        freeArray();
     }
 }

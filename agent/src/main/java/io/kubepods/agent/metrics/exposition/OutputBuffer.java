@@ -2,10 +2,8 @@ package io.kubepods.agent.metrics.exposition;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.kubepods.agent.server.http.GzipBody;
 import java.io.IOException;
 import java.io.OutputStream;
-import org.jspecify.annotations.Nullable;
 
 /** Buffers a response, and formats most numbers as text without allocating. */
 final class OutputBuffer extends OutputStream {
@@ -82,12 +80,6 @@ final class OutputBuffer extends OutputStream {
     void end() throws IOException {
         out.write(bytes, 0, length);
         length = 0;
-    }
-
-    /** Returns the compressed body to which this text goes; null if it is not compressed. Call {@link #end} before using it. */
-    @Nullable
-    GzipBody compressed() {
-        return out instanceof GzipBody body ? body : null;
     }
 
     void append(char ascii) throws IOException {

@@ -1,6 +1,5 @@
 package io.kubepods.agent.server.http;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -10,10 +9,10 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
 /**
- * Compresses a body with gzip (RFC 1952) while it is written, unless it stays short. It can repeat parts of earlier bodies.
+ * Compresses a body with gzip (RFC 1952) while it is written, unless it stays short.
  *
- * <p>The stream consists of independent pieces. So zlib never has to move its window, which takes as long as compressing, and pieces can be
- * repeated in other streams. With 250 pods, the response is a fifth longer than with zlib's default level, but takes a quarter of the time.
+ * <p>The stream consists of independent pieces. So zlib never has to move its window,  which takes as long as compressing.
+ * With 250 pods, the response is a fifth longer than with zlib's default level, but takes a quarter of the time.
  */
 public final class GzipBody extends DeflaterOutputStream {
     private static final int BUFFER_BYTES = 8_192;
@@ -27,10 +26,8 @@ public final class GzipBody extends DeflaterOutputStream {
     /** A little less than 64 KiB, after which zlib moves its window. */
     private static final int PIECE_BYTES = 65_000;
 
-    private final OutputStream to;
     private final int maxBytes;
     private final byte[] beginning = new byte[FROM_BYTES];
-    private final ByteArrayOutputStream part = new ByteArrayOutputStream();
 
     /** True if the body is long enough to be compressed. Final after close. */
     boolean isCompressed;
@@ -40,25 +37,11 @@ public final class GzipBody extends DeflaterOutputStream {
     /** The length of all text. */
     private int length;
 
-    /** The checksum and length of the text before {@link #checksum} was reset. */
-    private int checksumBefore;
-
-    private int lengthBefore;
     private final CRC32 checksum = new CRC32();
-
-    /**
-     * A compressed part of a body.
-     *
-     * @param checksum the CRC-32 of its text
-     * @param length the length of its text, in bytes
-     */
-    @SuppressWarnings("ArrayRecordComponent") // parts are not compared
-    public record Part(byte[] compressed, int checksum, int length) {}
 
     /** @param maxBytes before compression */
     public GzipBody(OutputStream to, int maxBytes) {
         super(to, new Deflater(Deflater.BEST_SPEED, true), BUFFER_BYTES, true);
-        this.to = to;
         this.maxBytes = maxBytes;
     }
 
@@ -70,19 +53,15 @@ public final class GzipBody extends DeflaterOutputStream {
             compress();
             writeCompressed(bytes, offset, count);
         }
-        grow(count);
+        if (count > maxBytes - length) {
+            throw new IOException("The response is longer than " + maxBytes + " bytes.");
+        }
+        length += count;
     }
 
     /** The length before compression, in bytes. */
     int length() {
         return length;
-    }
-
-    private void grow(int count) throws IOException {
-        if (count > maxBytes - length) {
-            throw new IOException("The response is longer than " + maxBytes + " bytes.");
-        }
-        length += count;
     }
 
     /** Begins the compressed stream, if it has not begun yet. */
@@ -108,62 +87,23 @@ public final class GzipBody extends DeflaterOutputStream {
     }
 
     private void endPiece() throws IOException {
-        if (room < PIECE_BYTES) {
-            super.flush();
-            def.reset();
-            room = PIECE_BYTES;
-        }
+        super.flush();
+        def.reset();
+        room = PIECE_BYTES;
     }
 
     /** Does nothing. Each flush would make the compressed body longer. */
     @Override
     public void flush() {}
 
-    /** Begins a part. It ends with {@link #endPart}. */
-    public void beginPart() throws IOException {
-        compress();
-        endPiece();
-        addChecksum();
-        out = part;
-    }
-
-    /** Returns what was written since {@link #beginPart}. */
-    public Part endPart() throws IOException {
-        endPiece();
-        Part whole = new Part(part.toByteArray(), (int) checksum.getValue(), length - lengthBefore);
-        part.reset();
-        out = to;
-        out.write(whole.compressed);
-        addChecksum();
-        return whole;
-    }
-
-    /** Writes a part again. */
-    public void repeat(Part again) throws IOException {
-        compress();
-        endPiece();
-        addChecksum();
-        grow(again.length);
-        out.write(again.compressed);
-        checksumBefore = Crc32.ofBoth(checksumBefore, again.checksum, again.length);
-        lengthBefore = length;
-    }
-
-    /** Adds the text that was written since the last call. */
-    private void addChecksum() {
-        checksumBefore = Crc32.ofBoth(checksumBefore, (int) checksum.getValue(), length - lengthBefore);
-        lengthBefore = length;
-        checksum.reset();
-    }
-
     @Override
     public void close() throws IOException {
         try {
             if (isCompressed) {
                 finish();
-                addChecksum();
                 ByteBuffer trailer = ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN);
-                out.write(trailer.putInt(checksumBefore).putInt(length).array());
+                out.write(
+                        trailer.putInt((int) checksum.getValue()).putInt(length).array());
             } else {
                 out.write(beginning, 0, length);
             }

@@ -1,13 +1,11 @@
 package io.kubepods.agent.metrics.exposition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Seed;
-import io.kubepods.agent.server.http.GzipBody;
 import io.kubepods.measure.throttling.TickHistogram;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
@@ -37,7 +35,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -319,49 +316,6 @@ class TableTest {
         });
         assertSameAsLibrary(
                 dense.help("A.").toList(), new Table<>(sparse.help("A.").toList(), labels -> labels), subjects);
-    }
-
-    /** The compressed text of a family is repeated until a value, a label or an exemplar changes. */
-    @Test
-    void compressedScrapesHaveTheCurrentValues() throws IOException {
-        double[] now = {0};
-        List<EncodedLabels> disks = Stream.of("x", "y")
-                .map(disk -> EncodedLabels.of(Labels.of("disk", disk)))
-                .toList();
-        Table.Exemplars<Labels> exemplars = (subject, label) -> now[0] % 8 < 4 ? null : exemplar("at " + now[0]);
-        Table<Labels> table = new Table<>(
-                new Families<Labels>()
-                        .add("a_often", labels -> now[0])
-                        .add("b_rarely", labels -> Math.floor(now[0] / 4))
-                        .add("c_info", labels -> 1) // has names only
-                        .sparse(
-                                "d_moving",
-                                List.of("disk"),
-                                (labels, each) -> each.accept(disks.get((int) now[0] / 3 % 2), 1))
-                        .add("e_total", "cause")
-                        .with("node", labels -> 1)
-                        .histogram("f_ratio", labels -> now[0] % 8 < 4 ? null : HISTOGRAM)
-                        .toList(),
-                labels -> labels);
-        for (String name : List.of("cart", "shop")) {
-            List<Labels> subjects = IntStream.range(0, 300)
-                    .mapToObj(i -> Labels.of("pod", name + "-" + i))
-                    .toList();
-            for (int i = 0; i < 8; i++) {
-                now[0]++;
-                for (Format format : Format.values()) {
-                    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-                    try (GzipBody gzip = new GzipBody(compressed, Integer.MAX_VALUE)) {
-                        scrape(format, table, subjects, exemplars).writeTo(gzip);
-                    }
-                    byte[] text =
-                            new GZIPInputStream(new ByteArrayInputStream(compressed.toByteArray())).readAllBytes();
-                    ByteArrayOutputStream plain = new ByteArrayOutputStream();
-                    scrape(format, table, subjects, exemplars).writeTo(plain);
-                    assertArrayEquals(plain.toByteArray(), text);
-                }
-            }
-        }
     }
 
     @Test

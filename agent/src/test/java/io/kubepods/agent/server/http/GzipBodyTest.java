@@ -32,52 +32,14 @@ class GzipBodyTest {
         first.end();
     }
 
-    /** The part may begin and end anywhere, and is empty if the values of a family are all unknown. */
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 64_999, 65_000, 200_000})
-    void repeatsPartsOfAnotherBody(int length) throws Exception {
-        byte[] repeated = text(length, 1);
-        ByteArrayOutputStream first = new ByteArrayOutputStream();
-        GzipBody.Part part;
-        try (GzipBody out = new GzipBody(first, length + 2_000)) {
-            out.write(text(2_000, 2));
-            out.beginPart();
-            out.write(repeated);
-            part = out.endPart();
-        }
-        assertArrayEquals(joined(text(2_000, 2), repeated), unzipped(first));
-
-        ByteArrayOutputStream second = new ByteArrayOutputStream();
-        try (GzipBody out = new GzipBody(second, 2 * length + 100_010)) {
-            out.write(text(10, 3));
-            out.repeat(part);
-            out.write(text(100_000, 4));
-            out.repeat(part);
-        }
-        assertArrayEquals(joined(text(10, 3), repeated, text(100_000, 4), repeated), unzipped(second));
-    }
-
     @Test
-    void aRepeatedPartCountsForTheLongestBody() throws Exception {
-        GzipBody out = new GzipBody(new ByteArrayOutputStream(), 10_000);
-        out.beginPart();
-        out.write(text(6_000, 1));
-        GzipBody.Part part = out.endPart();
-        assertEquals(
-                "The response is longer than 10000 bytes.",
-                assertThrows(IOException.class, () -> out.repeat(part)).getMessage());
-    }
-
-    private static byte[] unzipped(ByteArrayOutputStream compressed) throws IOException {
-        return new GZIPInputStream(new ByteArrayInputStream(compressed.toByteArray())).readAllBytes();
-    }
-
-    private static byte[] joined(byte[]... texts) {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (byte[] text : texts) {
-            all.writeBytes(text);
+    void refusesABodyThatIsTooLong() throws Exception {
+        try (GzipBody out = new GzipBody(new ByteArrayOutputStream(), 10_000)) {
+            out.write(text(10_000, 1));
+            assertEquals(
+                    "The response is longer than 10000 bytes.",
+                    assertThrows(IOException.class, () -> out.write(1)).getMessage());
         }
-        return all.toByteArray();
     }
 
     private static byte[] text(int length, int seed) {

@@ -1,0 +1,147 @@
+package io.kubepods.measure.readers;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.measure.host.HostReader;
+import io.kubepods.measure.needs.UsageObserver;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The main loop of a tick. For each pod it reads cpu.stat, and then cpu.stat and memory.current of each container. It passes the numbers on to
+ * {@code PodCpu}, {@code ContainerCpu} and {@code WorkingSetPeak}.
+ */
+final class UsageReader {
+    private static final CgroupFile[] STAT = {CgroupFile.CPU_STAT};
+    private static final CgroupFile[] STAT_LOCAL = {CgroupFile.CPU_STAT_LOCAL};
+
+    private final NodeModel model;
+    private final CgroupReader reader;
+    private final HostReader host;
+    private final WorkingSetReader workingSets;
+
+    private long previousTick;
+    private long throttledMicros;
+
+    UsageReader(NodeModel model, CgroupReader reader, HostReader host) {
+        this.model = model;
+        this.reader = reader;
+        this.host = host;
+        workingSets = new WorkingSetReader(reader);
+    }
+
+    void tick(long now) {
+        List<PodState> pods = model.pods();
+        for (int i = 0; i < pods.size(); i++) {
+            read(pods.get(i), now);
+        }
+        previousTick = now;
+    }
+
+    /** The pod comes first, because its quota also throttles its containers. */
+    private void read(PodState pod, long now) {
+        readCpu(pod, now);
+        List<ContainerState> containers = pod.containers();
+        for (int i = 0; i < containers.size(); i++) {
+            if (!isKnownSandbox(containers.get(i))) {
+                readCpu(containers.get(i), now);
+                workingSets.read(containers.get(i), now);
+            }
+        }
+        boolean sharesPodLimit = pod.isCpuLimitShared(); // needs the limits of all containers
+        for (int i = 0; i < containers.size(); i++) {
+            if (!isKnownSandbox(containers.get(i))) {
+                accountCpu(containers.get(i), sharesPodLimit, now);
+            }
+        }
+    }
+
+    private void readCpu(PodState pod, long now) {
+        Cgroup cgroup = pod.cgroup();
+        if (cgroup == null) {
+            return;
+        }
+        reader.read(cgroup, STAT, now);
+        long periods = cgroup.sample().cpuStat(CpuStat.NR_PERIODS);
+        if (CpuLimitReads.isDue(cgroup, pod.throttleWindow(), periods, pod.cpu().ticks())) {
+            reader.readAnew(cgroup, CpuLimitReads.FILES, now);
+        }
+        pod.cpu().add(previousTick, now, cgroup);
+    }
+
+    private void readCpu(ContainerState container, long now) {
+        long throttledBefore = throttleCount(container);
+        reader.read(container, STAT, now);
+
+        long periods = container.throttling().counter(CpuStat.NR_PERIODS);
+        if (CpuLimitReads.isDue(
+                container.cgroup(),
+                container.throttleWindow(),
+                periods,
+                container.cpu().ticks())) {
+            reader.readAnew(container, CpuLimitReads.FILES, now);
+        }
+
+        // Only cpu.stat.local has the whole wait if the pod has a quota too. It changes only after throttling.
+        boolean wasThrottled = throttleCount(container) != throttledBefore
+                || container.pod().throttleWindow().wasJustThrottled();
+        if (wasThrottled || isNew(container)) {
+            reader.read(container, STAT_LOCAL, now);
+        }
+    }
+
+    private void accountCpu(ContainerState container, boolean sharesPodLimit, long now) {
+        boolean isFirstTick = container.cpu().ticks() == 0;
+        container.throttling().addTick(previousTick, now, sharesPodLimit);
+        throttledMicros += container.throttleWindow().newMicros();
+        if (!container.isSandbox()) {
+            observeNeeds(container, isFirstTick, now);
+        }
+    }
+
+    /** Passes the usage to the recommendations. */
+    private void observeNeeds(ContainerState container, boolean isFirstTick, long now) {
+        UsageObserver observer = container.observer();
+        if (isFirstTick && container.cgroup().isSeenFromBirth()) {
+            observer.cpu().started(previousTick);
+        }
+        observer.poll(
+                now, container.usageMicros(), container.throttling().stalled().micros());
+        if (observer.cpu().isContentionDue()) {
+            // A higher request does not help against steal time.
+            double waiting = container.contention();
+            observer.cpu().contention(waiting <= host.waitingByStealTime() ? 0 : waiting);
+        }
+    }
+
+    /** The throttled time of all containers since the agent's start, summed over CPUs. */
+    long throttledMicros() {
+        return throttledMicros;
+    }
+
+    /** A sandbox has no limit and no series of its own. A new one may still turn out to be a container. */
+    static boolean isKnownSandbox(ContainerState container) {
+        return container.isSandbox() && !isNew(container);
+    }
+
+    private static boolean isNew(ContainerState container) {
+        return container.cpu().ticks() < CpuLimitReads.TICKS_AS_NEW;
+    }
+
+    /** A number that rises whenever the container is throttled. With crun it has two cgroups. */
+    private static long throttleCount(ContainerState container) {
+        return throttleCount(container.cgroup()) + throttleCount(container.inner());
+    }
+
+    private static long throttleCount(@Nullable Cgroup cgroup) {
+        return cgroup == null
+                ? 0
+                : cgroup.sample().cpuStat(CpuStat.NR_THROTTLED)
+                        + cgroup.sample().cpuStat(CpuStat.THROTTLED_USEC);
+    }
+}
