@@ -51,7 +51,7 @@ await kubectl apply --server-side --validate=false -f agent/lab/cluster/objects.
 bash -e "$share/readme.sh"
 upgrade --set prometheusRule.plain.throttleRatio=true,prometheusRule.plain.oomKill=true
 selected prometheusrules | jq '.groups |= map(select(.name | contains("plain")) | del(.rules[].for))' >/run/plain.rules.yaml
-start_prometheus "{job_name: cadvisor, scrape_interval: 10s, metrics_path: /metrics/cadvisor, static_configs: [{targets: ['localhost:10255']}]}"
+start_prometheus
 await has_new_agent
 await has_series kubepods_agent_build_info
 run_pod busy Always 'cpu: 20m' 'while true; do :; done'
@@ -67,6 +67,5 @@ cause_kills after
 # A kill may wait 60 s for its names, and is shown 70 s later.
 await has_series "timestamp(kubepods_agent_build_info) > $EPOCHSECONDS + 140"
 query "$(<"$share/query")" >"$out/agent.json"
-query 'sum by (pod) (round(increase(container_oom_events_total{container!=""}[1h])))' >"$out/cadvisor.json"
 query 'group by (alertname, namespace, pod) (last_over_time(ALERTS{alertstate="firing"}[1h]))' >"$out/alerts.json"
 query 'max_over_time(kubepods_ooms_total[1h])' >"$out/series.json"

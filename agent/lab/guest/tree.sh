@@ -1,4 +1,4 @@
-# Sourced in the guest. `build kubeadm|kind` makes a node's kubepods tree under /sys/fs/cgroup, with processes in it, as the
+# Sourced in the guest. `build kubeadm|kind|kind-host` makes a node's kubepods tree under /sys/fs/cgroup, with processes in it, as the
 # kubelet and containerd's systemd cgroup driver lay it out:
 #
 #   Burstable   shop/throttled   spinner (its own quota, always busy), neighbour (busy under the pod's quota alone)
@@ -92,6 +92,7 @@ build() {
   case $1 in
     kubeadm) root=kubepods.slice prefix=kubepods ;;
     kind) root=kubelet.slice/kubelet-kubepods.slice prefix=kubelet-kubepods ;;
+    kind-host) root=system.slice/docker-$(printf 'd%.0s' {1..64}).scope/kubelet.slice/kubelet-kubepods.slice prefix=kubelet-kubepods ;;
     *) echo "kernel lab: no layout $1" >&2; exit 2 ;;
   esac
   local burstable=$root/$prefix-burstable.slice besteffort=$root/$prefix-besteffort.slice
@@ -105,7 +106,8 @@ build() {
   hog=$(scope "$hungry" 3) leaker=$(scope "$hungry" 4)
   sleeper=$(scope "$idle" 5) store=$(scope "$database" 6)
   (cd /sys/fs/cgroup && mkdir -p "$throttled_sandbox" "$hungry_sandbox" "$spinner" "$neighbour" "$hog" "$leaker" "$sleeper" "$store")
-  [[ $root != */* ]] || inner "${root%/*}"
+  local above='' name
+  for name in $(dirname "$root" | tr / ' '); do above+=/$name && inner "$above"; done
   inner "$root" "$burstable" "$besteffort" "$throttled" "$hungry" "$idle" "$database"
 
   put "$root" memory.max=1G cpu.weight=79

@@ -95,7 +95,7 @@ public record Profile(String name, List<String> included) {
                 || included.stream().anyMatch(each -> glob(each).test(family));
     }
 
-    boolean has(String family) {
+    public boolean has(String family) {
         return hasAllOf(family) || !lines(family).isEmpty();
     }
 

@@ -1,10 +1,12 @@
 package io.kubepods.agent.contract;
 
+import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.metrics.exposition.Family;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,16 +18,17 @@ final class MetricsTable {
     static String of(Stream<Family<?>> families) {
         Map<String, List<Family<?>>> rows =
                 families.collect(Collectors.groupingBy(MetricsTable::meaning, LinkedHashMap::new, Collectors.toList()));
-        StringBuilder table = new StringBuilder("| name | type | what |\n| --- | --- | --- |\n");
+        StringBuilder table = new StringBuilder("| name | type | profile | what |\n| --- | --- | --- | --- |\n");
         String labelsAbove = "";
         String helpAbove = "";
         for (List<Family<?>> row : rows.values()) {
             Family<?> first = row.get(0);
             String labels = labels(first);
-            table.append("| %s | %s | %s%s |\n"
+            table.append("| %s | %s | %s | %s%s |\n"
                     .formatted(
                             row.stream().map(each -> "`" + each.name() + "`").collect(Collectors.joining(", ")),
                             first.type().name().toLowerCase(Locale.ROOT),
+                            profiles(row),
                             withoutRepeatedEnd(first.help(), helpAbove),
                             labels.isEmpty()
                                     ? ""
@@ -34,6 +37,19 @@ final class MetricsTable {
             helpAbove = first.help();
         }
         return table.toString();
+    }
+
+    /** Returns the smallest profile for each name, or just one if all have the same. */
+    private static String profiles(List<Family<?>> row) {
+        List<String> profiles = row.stream().map(MetricsTable::smallestProfile).toList();
+        return Set.copyOf(profiles).size() == 1 ? profiles.get(0) : String.join(", ", profiles);
+    }
+
+    private static String smallestProfile(Family<?> family) {
+        return Stream.of("essential", "lean")
+                .filter(name -> Profile.of(name, List.of()).has(family.name()))
+                .findFirst()
+                .orElse("full");
     }
 
     private static String withoutRepeatedEnd(String help, String above) {

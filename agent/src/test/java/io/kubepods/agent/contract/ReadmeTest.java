@@ -42,15 +42,11 @@ class ReadmeTest {
         Format.TEXT.write(new NodeMetrics(Diagnosed.of(StartedDemo.sampler())), page);
         String lines = page.toString(StandardCharsets.UTF_8)
                 .lines()
-                .filter(
-                        line -> line.matches(
-                                        "kubepods_container_cpu_throttle_(ratio|delay_seconds)\\{container=\"(suggest|auth)\".*")
-                                || line.startsWith(
-                                        "kubepods_container_cpu_contention_delay_seconds{container=\"frontend\"")
-                                || line.matches(
-                                        "kubepods_(container_memory_working_set_bytes|ooms_total)\\{.*container=\"basket\".*} [1-9].*"))
+                .filter(line ->
+                        line.matches("kubepods_container_cpu_throttle_(ratio|delay_seconds)\\{container=\"suggest\".*")
+                                || line.matches("kubepods_ooms_total\\{.*container=\"basket\".*} [1-9].*"))
                 .collect(Collectors.joining("\n"));
-        assertEquals(7, lines.lines().count(), lines);
+        assertEquals(3, lines.lines().count(), lines);
         check(Path.of("../README.md"), "series", "```\n" + lines + "\n```\n");
     }
 

@@ -4,16 +4,21 @@ import io.kubepods.PlainNode;
 import io.kubepods.Repository;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's query and KubepodsOomKill at the worst moments, with Prometheus' own engine on the scrapes of the real agent. */
+/** The manual's queries and KubepodsOomKill at the worst moments, with Prometheus' own engine on the scrapes of the real agent. */
 class PrometheusFirstKillLiveTest {
     private static final String FIRED =
             "group(max_over_time(ALERTS{alertname='KubepodsOomKill', alertstate='firing'}[1d]))";
@@ -35,6 +40,16 @@ class PrometheusFirstKillLiveTest {
         node.close();
     }
 
+    /** Returns the query after a comment. */
+    private static String query(String page, String comment) throws IOException {
+        return Files.readString(Repository.path(page))
+                .lines()
+                .dropWhile(line -> !line.startsWith(comment))
+                .skip(1)
+                .takeWhile(line -> !line.isEmpty() && !line.startsWith("```"))
+                .collect(Collectors.joining(" "));
+    }
+
     /** @param sees whether the Prometheus gets the scrape with this number */
     private SimulatedRuler ruler(Store store, IntPredicate sees) {
         SimulatedRuler ruler = new SimulatedRuler(store, Repository.path("deploy/rules/plain.rules.yaml"));
@@ -45,7 +60,9 @@ class PrometheusFirstKillLiveTest {
     }
 
     private void expectKills(int kills, SimulatedRuler ruler) throws IOException, InterruptedException {
-        ruler.expect("sum(round(increase(kubepods_ooms_total[1h]))) == bool " + kills, "{}");
+        String counted = "sum(" + query("README.md", "# The OOM kills") + ")";
+        ruler.expect(counted + " == bool " + kills, "{}");
+        ruler.expect("max_over_time(" + counted + "[20m:5s]) == bool " + kills, "{}");
         ruler.expect(FIRED, "{}");
         ruler.check(directory);
     }
@@ -82,11 +99,40 @@ class PrometheusFirstKillLiveTest {
         expectKills(1, ruler(Store.PROMETHEUS, scrape -> true));
     }
 
+    @Test
+    void theKillOfADeletedPodCountsForItsTeam() throws IOException, InterruptedException {
+        int deletedAt = node.scrapes.size();
+        pod.killProcess().delete();
+        node.idle(1_200);
+
+        SimulatedRuler ruler = new SimulatedRuler(Repository.path("deploy/rules/plain.rules.yaml"));
+        Sample team =
+                new Sample("kube_pod_labels", Map.of("namespace", "shop", "pod", "api-0", "label_team", "orders"), 1);
+        for (int i = 0; i < node.scrapes.size(); i++) {
+            List<Sample> scrape = new ArrayList<>(Exposition.of(node.scrapes.get(i), "kubepods_ooms_total"));
+            scrape.addAll(i < deletedAt ? List.of(team) : List.of());
+            ruler.add(scrape, node.start);
+        }
+        ruler.expect(query("docs/tasks.md", "# kube-state-metrics"), "{label_team=\"orders\"}");
+        ruler.check(directory);
+    }
+
+    @Test
+    void theHighestShareOfTheLimitSeesAKillBeforeALongBackOff() throws IOException, InterruptedException {
+        pod.killProcess().main.backOff(137, "OOMKilled");
+        node.pass(300);
+
+        SimulatedRuler ruler = new SimulatedRuler(Repository.path("deploy/rules/plain.rules.yaml"));
+        node.scrapes.forEach(scrape -> ruler.add(scrape, node.start));
+        ruler.expect("max(" + query("README.md", "# Its highest share") + ")", "{}");
+        ruler.check(directory);
+    }
+
     /** increase() extrapolates a series that is younger than the range. */
     @Test
     void anOldContainerBeginsACrashLoopWithScrapesEachMinute() throws IOException, InterruptedException {
         node.repeat(5, 15, pod::oomKill);
-        node.pass(50);
+        node.pass(300);
 
         expectKills(5, ruler(Store.HOSTED, scrape -> true));
     }

@@ -74,7 +74,6 @@ class OomCounterLiveTest {
     @Test
     void theQueryCountsEachKillOnce() throws IOException {
         Map<String, Long> kills = killsInKernelLog();
-        System.out.println("kernel: " + kills + "\ncAdvisor: " + byPod("cadvisor.json"));
         assertTrue(kills.values().stream().mapToLong(Long::longValue).sum() >= 15, kills::toString);
         assertEquals(kills, byPod("agent.json"));
     }

@@ -10,20 +10,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the queries of {@code docs/tasks.md} on the demo. Its {@code /metrics/cadvisor} stands in for cAdvisor. */
+/** Runs the queries of the README and of {@code docs/tasks.md} on the demo. Its {@code /metrics/cadvisor} stands in for cAdvisor. */
 class PrometheusQueriesLiveTest {
     @ParameterizedTest
     @ValueSource(strings = {"full", "lean", "essential"})
     void eachQueryHasAResult(String profile, @TempDir Path directory) throws Exception {
         List<String> queries = Pattern.compile("(?s)```promql\n(.*?)\n```")
-                .matcher(Files.readString(Repository.path("docs/tasks.md")))
+                .matcher(Files.readString(Repository.path("README.md"))
+                        + Files.readString(Repository.path("docs/tasks.md")))
                 .results()
                 .flatMap(block -> Stream.of(block.group(1).split("\n\n", -1)))
                 .filter(query -> profile.equals("full") || !query.startsWith("# cAdvisor"))
+                .filter(query -> !profile.equals("essential") || !query.startsWith("# lean"))
+                .filter(query -> !query.startsWith("# kube-state-metrics")
+                        && !query.endsWith("[1h])) > 0")) // PrometheusFirstKillLiveTest has both
                 .toList();
         String jobs = """
                 - {job_name: agent, static_configs: [{targets: ['127.0.0.1:%d']}]}
@@ -35,7 +40,7 @@ class PrometheusQueriesLiveTest {
             prometheus.awaitScrapes(5);
             for (String query : queries) {
                 // A minute stands for the week. PrometheusTopWorkloadsLiveTest checks the results.
-                assertNotEquals("", prometheus.query(query.replaceAll("\\[7d:\\dm]", "[1m:1s]")), query);
+                assertNotEquals("", prometheus.query(query.replaceAll("\\[(7d|12h):\\dm]", "[1m:1s]")), query);
             }
             String throttled = queries.stream()
                     .filter(query -> query.contains("_problem"))
@@ -45,6 +50,28 @@ class PrometheusQueriesLiveTest {
                     "3",
                     prometheus.query("count(group by (pod) (" + throttled
                             + ") and on (pod) kubepods_pod_info{workload=~'pricing|invoices|suggest'})"));
+        }
+    }
+
+    @Test
+    void theRecipeForTheLabelNodeAddsIt(@TempDir Path directory) throws Exception {
+        String relabeling = Files.readAllLines(Repository.path("docs/tasks.md")).stream()
+                .filter(line -> line.contains("targetLabel: node"))
+                .findFirst()
+                .orElseThrow()
+                .replace("Label", "_label");
+        String job = """
+                - job_name: agent
+                  honor_labels: true
+                  static_configs: [{targets: ['127.0.0.1:%d'], labels: {__meta_kubernetes_pod_node_name: worker-1}}]
+                  relabel_configs:
+                %s
+                """;
+        try (RunningJar demo = RunningJar.start("--demo", "--metrics.profile=essential");
+                RunningPrometheus prometheus = new RunningPrometheus(
+                        directory, RunningPrometheus.EACH_SECOND + job.formatted(demo.port(), relabeling))) {
+            prometheus.awaitScrapes(2);
+            assertEquals("1", prometheus.query("count(sum by (node) (kubepods_ooms_total{node='worker-1'}))"));
         }
     }
 

@@ -1,0 +1,17 @@
+#!/bin/bash
+# first-try.sh: runs the README's command for real pods as the user nobody, on the host of a kind cluster. Leaves metrics.http.
+set -eu
+. "$(dirname "$0")/tree.sh"
+. "$guest/agent.sh"
+build kind-host
+
+mkdir -p $state/checkout/agent/target
+cp "$JAR" $state/checkout/agent/target/kubepods-exporter.jar
+cp "$pods_file" $state/checkout/pods.json
+command=$(grep '^java .*--pods.file' "$guest/../../../README.md")
+env -C $state/checkout PATH="$JAVA_HOME/bin:$PATH" setpriv --reuid=nobody --regid=nogroup --clear-groups bash -c "exec $command" 2>agent.err &
+agents[agent]=$! ports[agent]=10990
+await is_ready agent
+await_ticks agent 5
+get agent /metrics >metrics.http
+stop_agents
