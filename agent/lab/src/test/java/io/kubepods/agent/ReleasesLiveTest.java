@@ -11,6 +11,7 @@ import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.agent.state.StateFile;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.RunningJar;
+import io.kubepods.lab.Releases;
 import io.kubepods.plugin.SimulatedCluster;
 import io.kubepods.plugin.SimulatedCluster.Result;
 import io.kubepods.sampler.SavedState;
@@ -32,12 +33,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,17 +48,28 @@ class ReleasesLiveTest {
 
     private static final List<String> FORMATS = List.of("text", "wide", "json", "yaml");
 
-    /** These agents say what they can do, and their plugins have today's package. */
-    private static final Set<String> SINCE_ABILITIES =
-            Set.of("1ed7e784", "40012ceb", "6b058f06", "cd7c01b8", "4c4a60a2", "f0eb8269");
+    /** From this release on, agents say what they can do, and plugins have today's package. */
+    private static final String WITH_ABILITIES = "1ed7e784";
+
+    private static final String WITH_TERMINATIONS = "493012cb";
 
     @TempDir
     private Path directory;
 
+    static List<String> all() {
+        return Releases.since("7c3463d");
+    }
+
+    static List<String> withPlugin() {
+        return Releases.since("493012cb");
+    }
+
+    static List<String> withSavedAlerts() {
+        return Releases.since("6b058f06");
+    }
+
     private static Path jar(String commit) {
-        Path jar = Path.of(System.getProperty("kubepods.releases", "target/releases"), commit + ".jar");
-        assertTrue(Files.exists(jar), "Run agent/lab/build-releases " + jar.getParent());
-        return jar;
+        return Releases.file(commit + ".jar");
     }
 
     private static List<String> command(String commit, String... arguments) {
@@ -93,8 +105,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06", "cd7c01b8", "4c4a60a2", "f0eb8269"})
+    @MethodSource("withPlugin")
     void aReleasedPluginReadsThisAgent(String commit) throws Exception {
 
         try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", "--demo");
@@ -119,7 +130,7 @@ class ReleasesLiveTest {
     }
 
     private static String mainClass(String commit) {
-        return SINCE_ABILITIES.contains(commit) ? "io.kubepods.plugin.Plugin" : "io.kubepods.agent.plugin.Plugin";
+        return Releases.isAtLeast(commit, WITH_ABILITIES) ? "io.kubepods.plugin.Plugin" : "io.kubepods.agent.plugin.Plugin";
     }
 
     /** The template is Guaranteed, so a plugin that finds the raise also raises the request. */
@@ -195,19 +206,7 @@ class ReleasesLiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "7c3463d",
-                "64de99bd",
-                "493012cb",
-                "91f658b8",
-                "1ed7e784",
-                "40012ceb",
-                "6b058f06",
-                "cd7c01b8",
-                "4c4a60a2",
-                "f0eb8269"
-            })
+    @MethodSource("all")
     void thisPluginReadsAReleasedAgent(String commit) throws Exception {
         try (RunningJar agent = RunningJar.of(command(commit, "--demo"));
                 SimulatedCluster cluster = new SimulatedCluster(directory)) {
@@ -223,7 +222,7 @@ class ReleasesLiveTest {
             cluster.run("incidents -A").has("OOM");
             Result cart =
                     cluster.run("explain deploy/cart").has(commit.equals("7c3463d") ? "older\\s+agent" : "throttled");
-            boolean lacksAbilities = !SINCE_ABILITIES.contains(commit);
+            boolean lacksAbilities = !Releases.isAtLeast(commit, WITH_ABILITIES);
             assertEquals(lacksAbilities, cart.out().contains("Not checked"), cart.out());
 
             Result advice = cluster.run("advise -A");
@@ -313,31 +312,12 @@ class ReleasesLiveTest {
         assertFalse(
                 JsonMapper.shared().readTree(written).at("/ooms/scraped/series").isEmpty());
         assertTrue(new String(written, UTF_8).contains("\"alert\":\"oom\""));
-        for (String commit : List.of(
-                "7c3463d",
-                "64de99bd",
-                "493012cb",
-                "91f658b8",
-                "1ed7e784",
-                "40012ceb",
-                "6b058f06",
-                "cd7c01b8",
-                "4c4a60a2",
-                "f0eb8269")) {
+        for (String commit : all()) {
             Files.write(state, written);
             try (RunningJar agent = RunningJar.of(command(commit, flags))) {
                 assertEquals(oomCounts, counts(agent, "container_oom_kills"), commit);
                 assertEquals(ooms, records(get(agent, "oom").path("incidents")), commit);
-                if (Set.of(
-                                "493012cb",
-                                "91f658b8",
-                                "1ed7e784",
-                                "40012ceb",
-                                "6b058f06",
-                                "cd7c01b8",
-                                "4c4a60a2",
-                                "f0eb8269")
-                        .contains(commit)) {
+                if (Releases.isAtLeast(commit, WITH_TERMINATIONS)) {
                     assertEquals(ends, records(get(agent, "terminations").path("terminations")));
                     assertEquals(endCounts, counts(agent, "(container_terminations|pod_evictions)"));
                 }
@@ -347,7 +327,7 @@ class ReleasesLiveTest {
 
     /** Each agent adds a kill to the same alert. There are more kills than a container keeps timelines. */
     @ParameterizedTest
-    @ValueSource(strings = {"6b058f06", "cd7c01b8", "4c4a60a2", "f0eb8269"})
+    @MethodSource("withSavedAlerts")
     void anAlertSurvivesARollbackAndTheNextUpgrade(String commit) throws Exception {
         PlainNode node = nodeWithOnePod();
         String[] flags = Stream.concat(

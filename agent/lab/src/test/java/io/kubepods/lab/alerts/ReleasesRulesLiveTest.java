@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.TestPod;
+import io.kubepods.lab.Releases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -14,15 +15,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The released rules by workload with this agent. {@code agent/lab/build-releases} copies them. */
 class ReleasesRulesLiveTest {
+    static List<String> commits() {
+        return Releases.since("4c4a60a2");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"4c4a60a2", "f0eb8269"})
+    @MethodSource("commits")
     void theyFireWithTheSameValuesAsToday(String commit, @TempDir Path directory) throws Exception {
-        Path released =
-                Path.of(System.getProperty("kubepods.releases", "target/releases"), commit, "workloads.rules.yaml");
+        Path released = Releases.file(commit + "/workloads.rules.yaml");
         try (AlertCluster cluster = new AlertCluster(directory)) {
             AlertNode node = cluster.nodes.get(0);
             TestPod slow = node.create("Deployment", "shop", "slow-0")
