@@ -82,6 +82,27 @@ class FormatTest {
         }
     }
 
+    /** The OpenTelemetry Collector would name a family of the type info without {@code _info}. */
+    @Test
+    void eachFamilyHasTheSameTypeInBothTextFormats() throws Exception {
+        try (Agent agent = Agent.start(Fixtures.config(Fixtures.node("kubeadm")))) {
+            Set<String> text = types(string(get(agent, "/metrics", TEXT)));
+            Set<String> openMetrics = types(string(get(agent, "/metrics", OPEN_METRICS)));
+
+            assertTrue(text.containsAll(List.of("kubepods_pod_info gauge", "kubepods_agent_build_info gauge")));
+            assertEquals(Set.of(), without(text, openMetrics));
+        }
+    }
+
+    /** OpenMetrics names a counter without {@code _total}. */
+    private static Set<String> types(String exposition) {
+        return exposition
+                .lines()
+                .filter(line -> line.startsWith("# TYPE "))
+                .map(line -> line.replace("# TYPE ", "").replace("_total counter", " counter"))
+                .collect(Collectors.toSet());
+    }
+
     /** Compares the names of all series, because values change between scrapes. */
     @Test
     @Tag("long")

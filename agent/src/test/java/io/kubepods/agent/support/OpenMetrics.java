@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /**
  * A strict parser of OpenMetrics 1.0 text. A family has TYPE, UNIT and HELP at most once and before its samples, which are together. Its
  * name ends with the unit, and samples have the suffixes of the type. Exemplars are short and only at allowed places. Samples have no
- * timestamps. {@code # EOF} is the last line.
+ * timestamps. {@code # EOF} is the last line. The type info is refused, because the agent must not use it.
  */
 public final class OpenMetrics {
     private static final Pattern META = Pattern.compile("# (TYPE|UNIT|HELP) ([a-zA-Z_:][a-zA-Z0-9_:]*) (.+)");
@@ -28,7 +28,6 @@ public final class OpenMetrics {
     private static final Map<String, Set<String>> SUFFIXES = Map.of(
             "counter", Set.of("_total", "_created"),
             "gauge", Set.of(""),
-            "info", Set.of("_info"),
             "unknown", Set.of(""),
             "histogram", Set.of("_bucket", "_count", "_sum", "_created"),
             "summary", Set.of("", "_count", "_sum", "_created"));
@@ -93,7 +92,7 @@ public final class OpenMetrics {
             case "TYPE" -> {
                 type = matcher.group(3);
                 check(SUFFIXES.containsKey(type), line);
-                check(!family.endsWith("_total") && !family.endsWith("_info"), line);
+                check(!family.endsWith("_total") && (!family.endsWith("_info") || type.equals("gauge")), line);
             }
             case "UNIT" -> check(family.endsWith("_" + matcher.group(3)), line);
             default -> check(HELP.matcher(matcher.group(3)).matches(), line);
@@ -109,7 +108,7 @@ public final class OpenMetrics {
         Map<String, String> labels = Exposition.labels(Objects.toString(matcher.group(2), ""), line);
         check(series.add(name + labels), "a duplicate: " + line);
         double value = number(matcher.group(3));
-        check(!type.equals("info") || value == 1, line);
+        check(!name.endsWith("_info") || value == 1, line);
         check(!suffix.equals("_total") || value >= 0, line);
         samples.add(new Sample(name, labels, value));
         hasSamples = true;

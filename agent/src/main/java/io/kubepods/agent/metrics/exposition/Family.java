@@ -35,6 +35,7 @@ public record Family<T>(
 
     /**
      * The type of a family. Names of counters end in {@code _total}, and those of infos, whose value is always 1, in {@code _info}.
+     * An info is written as a gauge. With the type info of OpenMetrics, the OpenTelemetry Collector would drop the suffix.
      */
     public enum Type {
         COUNTER,

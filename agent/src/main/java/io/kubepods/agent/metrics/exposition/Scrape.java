@@ -1,6 +1,10 @@
 package io.kubepods.agent.metrics.exposition;
 
 import io.prometheus.metrics.expositionformats.TextFormatUtil;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
@@ -43,8 +47,19 @@ public final class Scrape {
     /** Adds a family that the Prometheus library writes. It takes objects for each series, so large families need a {@link Table}. */
     public void add(MetricSnapshot family) {
         if (wants(family.getMetadata().getPrometheusName())) {
-            snapshots.add(family);
+            snapshots.add(
+                    format == Format.OPEN_METRICS && family instanceof InfoSnapshot info ? asGauge(info) : family);
         }
+    }
+
+    /** See {@link Family.Type}. In the other formats, the library writes a gauge by itself. */
+    private static GaugeSnapshot asGauge(InfoSnapshot info) {
+        MetricMetadata metadata = info.getMetadata();
+        return new GaugeSnapshot(
+                new MetricMetadata(metadata.getPrometheusName() + "_info", metadata.getHelp()),
+                info.getDataPoints().stream()
+                        .map(point -> new GaugeDataPointSnapshot(1, point.getLabels(), null))
+                        .toList());
     }
 
     /** Writes the families, sorted by name. Can be called only once. */

@@ -35,11 +35,11 @@ final class TextFamily {
     TextFamily(Family<?> family, int columnCount) {
         MetricMetadata metadata = family.metadata();
         String name = family.name();
-        String type = family.type().name().toLowerCase(Locale.ROOT);
+        boolean isInfo = family.type() == Family.Type.INFO;
+        String type = isInfo ? "gauge" : family.type().name().toLowerCase(Locale.ROOT);
         String help = family.help().replace("\\", "\\\\").replace("\n", "\\n");
-        header = ("# HELP " + name + ' ' + help + "\n# TYPE " + name + ' ' + type.replace("info", "gauge") + '\n')
-                .getBytes(UTF_8);
-        String base = metadata.getPrometheusName();
+        header = ("# HELP " + name + ' ' + help + "\n# TYPE " + name + ' ' + type + '\n').getBytes(UTF_8);
+        String base = isInfo ? name : metadata.getPrometheusName();
         String unit = metadata.getUnit() == null ? "" : "# UNIT " + base + ' ' + metadata.getUnit() + '\n';
         openMetricsHeader = ("# TYPE " + base + ' ' + type + '\n' + unit + "# HELP " + base + ' '
                         + help.replace("\"", "\\\"") + '\n')
@@ -51,8 +51,7 @@ final class TextFamily {
             columns[columnCount - 2] = new Column(name + "_sum", Notation.DECIMAL);
             columns[columnCount - 1] = new Column(name + "_created", Notation.CREATED);
         } else {
-            Arrays.fill(
-                    columns, new Column(name, family.type() == Family.Type.INFO ? Notation.WHOLE : Notation.DECIMAL));
+            Arrays.fill(columns, new Column(name, isInfo ? Notation.WHOLE : Notation.DECIMAL));
         }
     }
 
