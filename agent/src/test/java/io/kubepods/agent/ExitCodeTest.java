@@ -3,9 +3,13 @@ package io.kubepods.agent;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kubepods.PlainNode;
+import io.kubepods.agent.kubernetes.kube.Wait;
+import io.kubepods.agent.state.ChangeOwner;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.RunningJar;
 import java.io.BufferedReader;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -17,10 +21,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Exit codes that depend on how the process ends. */
+/** Exit codes that depend on how the process starts or ends. */
 @Tag("long")
 class ExitCodeTest {
     private static Process start(List<String> before, String... arguments) throws Exception {
+        return new ProcessBuilder(command(before, Main.class, arguments)).start();
+    }
+
+    private static List<String> command(List<String> before, Class<?> program, String... arguments) {
         // Without this JVM's option, newer ones warn of JNA.
         Stream<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> option.startsWith("--enable-native-access"));
@@ -28,11 +36,10 @@ class ExitCodeTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1");
-        Stream<String> main = Stream.of("-cp", System.getProperty("java.class.path"), Main.class.getName());
-        return new ProcessBuilder(Stream.of(before.stream(), java, options, main, Stream.of(arguments))
-                        .flatMap(part -> part)
-                        .toList())
-                .start();
+        Stream<String> main = Stream.of("-cp", System.getProperty("java.class.path"), program.getName());
+        return Stream.of(before.stream(), java, options, main, Stream.of(arguments))
+                .flatMap(part -> part)
+                .toList();
     }
 
     @Test
@@ -63,5 +70,58 @@ class ExitCodeTest {
                 "--path.cgroupfs=" + Fixtures.node("kubeadm") + "/sys/fs/cgroup");
         assertEquals("", new String(snapshot.getErrorStream().readAllBytes(), UTF_8));
         assertEquals(0, snapshot.waitFor());
+    }
+
+    /** Runs the following command with a read-only file system at the directory. Only that command sees it. */
+    private static List<String> onReadOnlyDisk(Path directory) throws Exception {
+        List<String> prefix = List.of(
+                "unshare",
+                "--map-root-user",
+                "--mount",
+                "sh",
+                "-c",
+                "mount -t tmpfs -o ro none \"$0\" && exec \"$@\"",
+                directory.toString());
+        Process trial = new ProcessBuilder(
+                        Stream.concat(prefix.stream(), Stream.of("true")).toList())
+                .start();
+        assumeTrue(trial.waitFor() == 0, "this user may not mount");
+        return prefix;
+    }
+
+    @Test
+    void theAgentServesOnAReadOnlyDisk(@TempDir Path directory) throws Exception {
+        PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
+        node.bootId("boot");
+        Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\n");
+        node.writePods(Stream.of(), Instant.EPOCH);
+        Path disk = Files.createDirectory(directory.resolve("disk"));
+        String[] flags = Stream.concat(Stream.of(node.flags()), Stream.of("--state.file=" + disk + "/state.json"))
+                .toArray(String[]::new);
+        try (RunningJar agent = RunningJar.of(command(onReadOnlyDisk(disk), Main.class, flags))) {
+            Wait.until(
+                    "a failed write",
+                    () -> agent.get("/metrics").matches("(?s).*\nkubepods_agent_state_file_errors_total [1-9].*"));
+            assertEquals("ok", agent.get("/readyz").strip());
+            assertEquals(0, agent.stop());
+        }
+    }
+
+    @Test
+    void theInitContainerSucceedsOnAReadOnlyDisk(@TempDir Path disk) throws Exception {
+        Process init =
+                new ProcessBuilder(command(onReadOnlyDisk(disk), ChangeOwner.class, disk.toString(), "0")).start();
+        String errors = new String(init.getErrorStream().readAllBytes(), UTF_8);
+        assertEquals(0, init.waitFor(), errors);
+        assertTrue(errors.contains(disk + " is read-only"), errors);
+    }
+
+    @Test
+    void theInitContainerFailsForAWrongPath(@TempDir Path disk) throws Exception {
+        assertEquals(
+                1,
+                new ProcessBuilder(command(List.of(), ChangeOwner.class, disk + "/none", "0"))
+                        .start()
+                        .waitFor());
     }
 }

@@ -2,6 +2,7 @@ package io.kubepods.agent.state;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -14,6 +15,12 @@ public final class ChangeOwner {
         try {
             change(Path.of(arguments[0]), Integer.parseInt(arguments[1]));
         } catch (IOException e) {
+            // Java has no errno. The image has no locale that would translate the text.
+            if (e instanceof FileSystemException failed && "Read-only file system".equals(failed.getReason())) {
+                System.err.println(
+                        arguments[0] + " is read-only, so the agent cannot save its state. Check the node's disk.");
+                return;
+            }
             System.err.println("Cannot give " + arguments[0] + " to user " + arguments[1] + " (" + e
                     + "). Check state.hostPath, or turn off state.prepareHostPath.");
             System.exit(1);

@@ -6,6 +6,8 @@ import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.kernel.OncePerHour;
 import io.kubepods.measure.growth.FloorHistories;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -79,8 +81,9 @@ public final class StateFile {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new IOException("--state.file=" + file + " is a pipe, socket or device. Set it to a regular file.");
         }
-        if (!Files.isWritable(directory)) {
-            throw new IOException("--state.file=" + file + ": permission denied to create files in " + directory + ".");
+        if (isDenied(directory)) {
+            throw new IOException("--state.file=" + file + ": permission denied to create files in " + directory
+                    + ". Make it writable for the agent's user.");
         }
         Path bootId = procfs.resolve("sys/kernel/random/boot_id");
         try {
@@ -90,6 +93,16 @@ public final class StateFile {
                     "--state.file needs " + bootId + ", which identifies the current boot, but it cannot be read."
                             + " Check --path.procfs.",
                     e);
+        }
+    }
+
+    /** False on a read-only disk, which is a fault of the node and no wrong setting. Each write then reports it. */
+    private static boolean isDenied(Path directory) {
+        try {
+            directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
+            return false;
+        } catch (IOException e) {
+            return e instanceof AccessDeniedException;
         }
     }
 
@@ -259,7 +272,7 @@ public final class StateFile {
             if (warning.isDue(now)) {
                 log.warn(
                         "Cannot write state file {} ({}: {}). After a restart, OOM counts continue from the last"
-                                + " saved state.",
+                                + " saved state. Check that the disk is writable and has space.",
                         file,
                         e.getClass().getSimpleName(),
                         e.getMessage());
