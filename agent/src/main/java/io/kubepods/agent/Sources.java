@@ -10,6 +10,7 @@ import io.kubepods.agent.kubernetes.pods.PodWatcher;
 import io.kubepods.agent.kubernetes.pods.PodsFile;
 import io.kubepods.agent.state.FileThread;
 import io.kubepods.agent.state.StateFile;
+import io.kubepods.linux.cgroup.CgroupRoot;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.model.kubelet.PodSource;
@@ -75,6 +76,7 @@ public sealed class Sources implements LocalNode permits DemoSources {
         if (podsFile == null && kube == null) {
             log.info("Pods have no names, because there is no API server. Set --kube.config or --pods.file.");
         }
+        CgroupRoot.missingController(cgroupfs).ifPresent(log::warn);
         Set<String> labels = Set.copyOf(config.metrics().podLabels().values());
         pods = podsFile == null ? null : new PodsFile(podsFile.path(), podsFile.nodeName(), labels);
         state = stateFile == null ? null : StateFile.open(stateFile, procfs);

@@ -47,6 +47,22 @@ public final class CgroupRoot {
                 + ". Set --path.cgroupfs to the mount of cgroup v2.");
     }
 
+    /** Returns a warning if one of the cpu and memory controllers is off. Without both, there is a {@link #problem}. */
+    public static Optional<String> missingController(Path root) {
+        Path controllers = root.resolve("cgroup.controllers");
+        if (has(controllers, "cpu") && has(controllers, "memory")) {
+            return Optional.empty();
+        }
+        String name = has(controllers, "cpu") ? "memory" : "cpu";
+        String lost = name.equals("cpu") ? "CPU limits and throttling" : "memory usage and OOM kills";
+        String fix = isNamespaced(root)
+                ? "Enable it in cgroup.subtree_control of the cgroup above this cgroup namespace."
+                : "Remove cgroup_disable=" + name + " from the kernel parameters, and reboot."
+                        + (name.equals("cpu") ? "" : " A Raspberry Pi needs cgroup_enable=memory.");
+        return Optional.of(
+                "The " + name + " controller is off in " + root + ", so " + lost + " are not measured. " + fix);
+    }
+
     private static String fileSystemType(Path path) {
         try {
             return Files.getFileStore(path).type();

@@ -119,7 +119,8 @@ final class KernelLab {
             case "heaps.sh", "runtimes.sh" -> "MEM=8192"; // far above the limits; little of it is used
             default -> "MEM=1024";
         };
-        command.addAll(List.of("env", memory, "KERNEL=" + kernel, Lab.RUN, "bare"));
+        String boot = script.equals("no-memory.sh") ? "cgroup_disable=memory" : "";
+        command.addAll(List.of("env", memory, "BOOT=" + boot, "KERNEL=" + kernel, Lab.RUN, "bare"));
         command.addAll(List.of(
                 "env",
                 "JAVA_HOME=" + System.getProperty("java.home"),

@@ -1,6 +1,7 @@
 package io.kubepods.lab.kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -54,6 +55,22 @@ class KernelLabLiveTest {
             assertEquals(
                     1, log.lines().filter(line -> line.contains("namespace")).count(), log);
         }
+    }
+
+    @Test
+    void aMemoryControllerThatIsOffIsSaidOnce() throws Exception {
+        KernelLab lab = KernelLab.boot(KernelLab.KERNEL, "no-memory.sh");
+        String metrics = lab.body("metrics.http");
+        assertTrue(metrics.contains("\nkubepods_container_cpu_usage_seconds_total{"), metrics);
+        assertFalse(metrics.contains("\nkubepods_container_memory_working_set"), metrics);
+        List<String> warnings = lab.text("agent.err")
+                .lines()
+                .filter(line -> line.contains("controller"))
+                .toList();
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(
+                warnings.get(0).matches("(?i).*level=warn.*memory controller is off.*cgroup_disable=memory.*"),
+                warnings::toString);
     }
 
     /** Checks that the kernel has throttled, killed and reclaimed. Otherwise the comparison would see only zeros. */
