@@ -12,6 +12,7 @@ import io.kubepods.agent.cli.Commands;
 import io.kubepods.agent.support.ConfigBuilder;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.LocalHttp;
+import io.kubepods.agent.support.SleeplessLauncher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -47,7 +48,7 @@ class ExplainTest {
         out.reset();
         errors.reset();
         return Commands.run(
-                new Main(),
+                new SleeplessLauncher(),
                 arguments,
                 Map.of(),
                 new PrintStream(out, true, UTF_8),

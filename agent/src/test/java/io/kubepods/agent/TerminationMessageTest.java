@@ -30,17 +30,18 @@ class TerminationMessageTest {
     private static final String SECRET = "hunter2";
     private final String pod = """
             metadata: {namespace: shop, name: api, uid: %1$s}
-            spec: {restartPolicy: Always, containers: [{name: api}, {name: log}]}
+            spec: {restartPolicy: Always, containers: [{name: api}, {name: log}, {name: cache}]}
             status:
               conditions: [{type: Ready, status: 'False', lastTransitionTime: '%4$s'}]
               containerStatuses:
               - name: api
                 containerID: c://%2$s
                 state: {terminated: {exitCode: 3, reason: Error, finishedAt: '%4$s', message: %5$s}}
+              - {name: cache, containerID: 'c://%6$s', state: {running: {startedAt: '%4$s'}}}
               - name: log
                 state: {waiting: {reason: RunContainerError, message: %5$s}}
                 lastState: {terminated: {containerID: 'c://%3$s', exitCode: 128, reason: StartError, finishedAt: '%4$s', message: %5$s}}
-            """.formatted(uid(1), id(2), id(3), Instant.now().minusSeconds(300), SECRET);
+            """.formatted(uid(1), id(2), id(3), Instant.now().minusSeconds(300), SECRET, id(1));
 
     @Test
     void isInNoAnswerLogEventOrStateFile(@TempDir Path directory) throws Exception {

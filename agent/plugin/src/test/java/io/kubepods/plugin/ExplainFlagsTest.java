@@ -221,7 +221,9 @@ class ExplainFlagsTest {
         assertEquals(isFailing, cluster.run("top --no-agents").out().contains("not ready"));
     }
 
+    /** Waits ten seconds. The other requests have the same timeout, so a shorter one would fail on a busy machine. */
     @Test
+    @Tag("long")
     void oneFailureAmongParallelRequestsCostsOnlyItsOwnPart() {
         addCrashLoop("web-0");
         cluster.throttled.add("/replicasets");

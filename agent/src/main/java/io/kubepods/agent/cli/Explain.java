@@ -10,6 +10,7 @@ import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 
 /** The {@code explain} command: shows one pod, from the running agent or directly from the files. */
 final class Explain {
@@ -17,7 +18,7 @@ final class Explain {
     static final String NO_HISTORY =
             "No history: read from the files, without an agent. Earlier OOM kills and throttling may be missing.";
 
-    private static final long RECHECK_MILLIS = 1_100;
+    private static final Duration RECHECK = Duration.ofMillis(1_100);
 
     enum Output {
         TEXT,
@@ -32,7 +33,7 @@ final class Explain {
         try (LocalNode node = launcher.open(config);
                 NodeSampler sampler = node.sampler()) {
             node.awaitNames();
-            settle(sampler);
+            settle(launcher, sampler);
             return PodSearch.explain(node.diagnostics(), pod);
         }
     }
@@ -41,9 +42,9 @@ final class Explain {
      * If something differs from the spec, waits so that the next read can confirm it: the kubelet does not write all
      * files at once.
      */
-    static void settle(NodeSampler sampler) throws InterruptedException {
+    static void settle(Launcher launcher, NodeSampler sampler) throws InterruptedException {
         if (sampler.sample(NodeModel::isUnsettled)) {
-            Thread.sleep(RECHECK_MILLIS);
+            launcher.sleep(RECHECK);
         }
     }
 

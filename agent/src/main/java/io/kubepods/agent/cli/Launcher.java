@@ -1,6 +1,7 @@
 package io.kubepods.agent.cli;
 
 import java.io.IOException;
+import java.time.Duration;
 
 /** Starts what a command needs. */
 public interface Launcher {
@@ -8,4 +9,9 @@ public interface Launcher {
     void serve(Config config) throws IOException, InterruptedException;
 
     LocalNode open(Config config) throws IOException;
+
+    /** Waits on the clock of the nodes that it opens. */
+    default void sleep(Duration time) throws InterruptedException {
+        Thread.sleep(time.toMillis());
+    }
 }

@@ -20,7 +20,7 @@ final class Top {
             node.deleteFilesAtExit();
             node.awaitNames();
             node.tick();
-            Explain.settle(sampler);
+            Explain.settle(launcher, sampler);
             Callable<NodeReport> view = () -> {
                 node.tick();
                 return node.diagnostics().reports().node();

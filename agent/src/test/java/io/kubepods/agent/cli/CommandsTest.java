@@ -9,6 +9,7 @@ import io.kubepods.agent.Main;
 import io.kubepods.agent.kubernetes.kube.KubeconfigFile;
 import io.kubepods.agent.metrics.exposition.MetricGroup;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.SleeplessLauncher;
 import io.kubepods.measure.needs.AdviceSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,7 +43,7 @@ class CommandsTest {
 
     private int run(Map<String, String> environment, String... arguments) {
         return Commands.run(
-                new Main(),
+                new SleeplessLauncher(),
                 arguments,
                 environment,
                 new PrintStream(out, true, UTF_8),

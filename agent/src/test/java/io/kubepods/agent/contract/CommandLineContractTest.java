@@ -2,10 +2,10 @@ package io.kubepods.agent.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kubepods.agent.Main;
 import io.kubepods.agent.cli.Commands;
 import io.kubepods.agent.cli.FullHelp;
 import io.kubepods.agent.support.Fixtures;
+import io.kubepods.agent.support.SleeplessLauncher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -40,7 +40,7 @@ class CommandLineContractTest {
         out.reset();
         errors.reset();
         return Commands.run(
-                new Main(),
+                new SleeplessLauncher(),
                 arguments.toArray(String[]::new),
                 environment,
                 new PrintStream(out, true, UTF_8),
