@@ -12,6 +12,7 @@ import io.kubepods.Diagnosed;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.measure.node.Consumption;
 import io.kubepods.model.kubelet.PodText;
 import io.kubepods.tracking.OngoingProblem.Level;
 import java.io.IOException;
@@ -246,6 +247,25 @@ class ContentionDelayTest extends DiagnosedScenario {
         }
         String verdict = ProblemLine.of(afterBursts(0).get(0));
         assertFalse(verdict.contains("Furthest above"), verdict);
+    }
+
+    /** The service uses three cores in the second of each wait, and half a core otherwise. */
+    @Test
+    void theUseOfASystemServiceIsMeasuredDuringTheWaits() throws IOException {
+        String service = "system.slice/backup.service";
+        node.cgroup(service);
+        createCalm("1");
+        long usedMicros = 0;
+        for (int second = 0; second < 300; second++) {
+            long waitedMillis = second % 30 == 0 ? 400 : 0;
+            usedMicros += waitedMillis > 0 ? 3_000_000 : 500_000;
+            node.write(service, "cpu.stat", cpuStat(usedMicros, 0, 0, 0));
+            second(waitedMillis, waitedMillis);
+        }
+        List<Consumption> services = node.sample(model -> model.cpuUsers.all(List.of()));
+        assertEquals(
+                List.of("/" + service), services.stream().map(Consumption::name).toList());
+        assertEquals(3_000, services.get(0).amount(), 1);
     }
 
     @Test

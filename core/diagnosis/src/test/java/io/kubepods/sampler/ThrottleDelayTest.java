@@ -5,12 +5,15 @@ import static io.kubepods.PlainNode.cpuStat;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.measure.Thresholds;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.tracking.OngoingProblem.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -183,5 +186,33 @@ class ThrottleDelayTest extends DiagnosedScenario {
         run(3, 60);
         run(3, 13);
         assertEquals("INFO api: its CPU limit of 200m delays work by up to about 12 s", verdict());
+    }
+
+    /** One thread with a limit of 200m runs for a fifth of the time, and two threads with 1,600m for four fifths. */
+    @ParameterizedTest
+    @CsvSource({"1, 20000, 200m makes it run about 5 times as long", "2, 160000, 1600m makes it run about 25 % longer"})
+    void aJobIsToldHowMuchLongerItRuns(int cpus, long quotaMicros, String expected) {
+        threads = cpus;
+        quota = quotaMicros;
+        create();
+        Pod pod = requireNonNull(node.find(uid(1)));
+        boolean isBatch = true;
+        node.pods.put(
+                uid(1),
+                new Pod(
+                        pod.uid(),
+                        pod.namespace(),
+                        pod.name(),
+                        pod.containers(),
+                        pod.info(),
+                        pod.lifecycle(),
+                        pod.storage(),
+                        List.of(),
+                        Map.of(),
+                        isBatch,
+                        false));
+        node.generation++;
+        run(1_000, 240);
+        assertEquals("api: its CPU limit of " + expected, verdict().replaceFirst("^\\w+ ", ""));
     }
 }
