@@ -66,6 +66,13 @@ report() {
 
 mvnw() { ./mvnw --batch-mode --no-transfer-progress "$@"; }
 
+# Copies the repository without its build results, and changes to the copy.
+copy_repository() { # DIRECTORY
+  mkdir -p "$1"
+  tar --exclude=target -c . | tar -x -C "$1"
+  cd "$1"
+}
+
 # What runs beside the live tests leaves the CPU to them: they wait for real clocks, kernels and servers.
 beside() { renice -n 10 "$BASHPID" >/dev/null; }
 
@@ -114,14 +121,19 @@ lab_timer() { agent/lab/timer-test; }
 lab_amx() { agent/lab/amx-test; }
 
 # The README's test command. The profiles add the format, Error Prone, NullAway and the long tests.
-unit_tests() { apart_from_exam && mvnw -Plint,long clean verify; }
+# It runs in a copy, whose path has a space, as many a home directory does.
+unit_tests() {
+  apart_from_exam
+  cd "$copy"
+  copy_repository "$logs/with space"
+  mvnw -Plint,long clean verify
+}
 
 unit_and_stress_tests() { beside && mvnw -Plint,stress,bom clean verify; }
 
 # A build in another folder, so that the live tests need not wait for the unit tests.
 build_copy() {
-  tar --exclude=target -c . | tar -x -C "$copy"
-  cd "$copy"
+  copy_repository "$copy"
   mvnw --quiet -Pquick package
   mvnw --quiet test-compile
   cp -a . "$logs/exam-build" # two runs of Failsafe in one folder would share their results
@@ -135,7 +147,7 @@ without_compiling() { mvnw test-compile -Dmaven.main.skip=true -Dmaven.compiler.
 unit_tests_on_jdk_25() {
   beside && apart_from_exam
   local java=(/usr/lib/jvm/*25*/bin/java)
-  without_compiling surefire:test -DexcludedGroups=any-jdk -Djvm="${java[0]}" -Dtest.jvm.args=--enable-native-access=ALL-UNNAMED -Dkubepods.unwatched=true
+  without_compiling surefire:test -Plong -DexcludedGroups=any-jdk -Djvm="${java[0]}" -Dtest.jvm.args=--enable-native-access=ALL-UNNAMED -Dkubepods.unwatched=true
 }
 
 packaged_tests() { # CLASSES OPTION ...

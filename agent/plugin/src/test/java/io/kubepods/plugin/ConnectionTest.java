@@ -59,7 +59,7 @@ class ConnectionTest {
         Files.delete(kubeconfig);
         cluster.run("top").exits(1).has("There is no kubeconfig file at " + kubeconfig);
         cluster.run("incidents -A --server https://127.0.0.1:%d --certificate-authority %s/authority.crt --token %s"
-                        .formatted(port, TLS, SimulatedCluster.USER_TOKEN))
+                        .formatted(port, SimulatedCluster.escaped(TLS), SimulatedCluster.USER_TOKEN))
                 .exits(0);
     }
 }

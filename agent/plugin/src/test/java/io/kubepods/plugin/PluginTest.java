@@ -365,14 +365,15 @@ class PluginTest {
         Path config = webConfig(
                 "client_auth_type: RequireAndVerifyClientCert, client_ca_file: " + TLS + "/authority.crt",
                 "basic_auth_users: {a: '" + hash + "'}");
-        String certificate = " --agent-certificate " + TLS + "/client.crt --agent-key " + TLS + "/client.key";
+        String tls = SimulatedCluster.escaped(TLS);
+        String certificate = " --agent-certificate " + tls + "/client.crt --agent-key " + tls + "/client.key";
         String all = certificate + " --agent-password-file "
                 + Files.writeString(directory.resolve("password"), "a:secret\r\n");
         try (Agent agent = agent(config, null)) {
             cluster.addAgent("elm", agent.address().getPort(), "HTTPS");
             cluster.run("top --node elm").exits(2).has("set --agent-certificate");
             cluster.run("top --node elm" + certificate).exits(2).has("set --agent-password-file");
-            String verified = "top --node elm" + all + " --agent-ca " + TLS;
+            String verified = "top --node elm" + all + " --agent-ca " + tls;
             cluster.run(verified + "/authority.crt --agent-server-name localhost")
                     .exits(0);
             cluster.run(verified + "/authority.crt --agent-server-name other")
@@ -403,7 +404,9 @@ class PluginTest {
         PrintStream out = new PrintStream(bytes, true, UTF_8);
         int code = Commands.run(
                 new Main(),
-                (command + " --web.listen-address=127.0.0.1:" + agent.address().getPort()).split(" ", -1),
+                SimulatedCluster.words(command + " --web.listen-address=127.0.0.1:"
+                                + agent.address().getPort())
+                        .toArray(String[]::new),
                 Map.of(),
                 out,
                 out);

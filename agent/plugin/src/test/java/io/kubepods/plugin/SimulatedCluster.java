@@ -229,6 +229,18 @@ public final class SimulatedCluster implements AutoCloseable {
         return addAgent(node, agent.address().getPort(), "HTTP");
     }
 
+    /** Returns a path as one word of a command line. */
+    static String escaped(Path path) {
+        return path.toString().replace(" ", "\\ ");
+    }
+
+    /** Splits a command line at spaces, unless they are {@link #escaped}. */
+    static List<String> words(String commandLine) {
+        return Stream.of(commandLine.split("(?<!\\\\) ", -1))
+                .map(word -> word.replace("\\ ", " "))
+                .toList();
+    }
+
     public Result run(String commandLine) {
         return run(commandLine, false);
     }
@@ -243,7 +255,7 @@ public final class SimulatedCluster implements AutoCloseable {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("KUBECTL_KUBEPODS_REQUEST_TIMEOUT", "10m");
         int code = Plugin.run(
-                List.of(commandLine.split(" ", -1)),
+                words(commandLine),
                 variables,
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(errors, true, UTF_8),

@@ -40,11 +40,11 @@ public final class RunningJar implements AutoCloseable {
         return startWith("", arguments);
     }
 
-    /** @param jvm JVM options, separated by spaces */
+    /** @param jvm JVM options, separated by spaces. A path in an option may have spaces too */
     public static RunningJar startWith(String jvm, String... arguments) throws IOException {
         List<String> command = command(arguments);
         if (!jvm.isEmpty()) {
-            command.addAll(1, List.of(jvm.split(" +", -1)));
+            command.addAll(1, List.of(jvm.split(" +(?=-)", -1)));
         }
         return of(command);
     }

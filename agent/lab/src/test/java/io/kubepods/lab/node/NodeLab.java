@@ -1,5 +1,7 @@
 package io.kubepods.lab.node;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.kubepods.Repository;
 import io.kubepods.agent.Agent;
 import io.kubepods.agent.support.Fixtures;
@@ -51,6 +53,9 @@ final class NodeLab {
 
     /** Writes the archive of the kubectl plugin to {@link #share}, and returns the path of the image's. */
     String packageProduct() throws IOException, InterruptedException {
+        assertFalse(
+                share.toString().contains(" "),
+                "The lab's cluster needs a path without spaces. Move " + Repository.path("") + ".");
         String image = System.getProperty("kubepods.image");
         if (image == null) {
             image = share.resolve("image.tar").toString();
