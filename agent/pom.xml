@@ -130,7 +130,6 @@
         <version>${jte.version}</version>
         <configuration>
           <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
-          <targetDirectory>${project.build.directory}/jte</targetDirectory>
           <contentType>Html</contentType>
           <packageName>io.kubepods.agent.view</packageName>
           <trimControlStructures>true</trimControlStructures>
@@ -140,45 +139,6 @@
             <goals>
               <goal>generate</goal>
             </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- jte 3.2.5 rewrites its sources in every build, and one newer source makes Maven compile the whole module.
-           So the compiler reads a copy, in which a file changes only if its content does. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-resources-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>changed-templates</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>copy-resources</goal>
-            </goals>
-            <configuration>
-              <changeDetection>content</changeDetection>
-              <outputDirectory>${project.build.directory}/generated-sources/jte</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>${project.build.directory}/jte</directory>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.build.sourceDirectory}</root>
-                <root>${project.build.directory}/generated-sources/jte</root>
-              </compileSourceRoots>
-            </configuration>
           </execution>
         </executions>
       </plugin>
