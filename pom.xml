@@ -63,6 +63,8 @@
     <!-- Prints only the logs of failed tests: see QuietTests. -->
     <unit.tests.quiet>true</unit.tests.quiet>
     <excludedGroups>long,stress</excludedGroups>
+    <!-- Ends a test that hangs. Profiles with slower tests raise it. -->
+    <tests.timeout>2 m</tests.timeout>
     <!-- More rounds and larger inputs: see Effort. -->
     <unit.tests.stress>false</unit.tests.stress>
     <!-- The profiles kernel-lab and prometheus set these three. -->
@@ -347,6 +349,7 @@
               <LC_ALL>C.UTF-8</LC_ALL><!-- without a locale, Java cannot create a file whose name is not ASCII -->
             </environmentVariables>
             <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
               <unit.tests.quiet>${unit.tests.quiet}</unit.tests.quiet>
               <unit.tests.stress>${unit.tests.stress}</unit.tests.stress>
               <!-- Netty passes each TLS key through a key store in memory, which would hash its empty password 10,000 times. -->
@@ -392,6 +395,7 @@
             </properties>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
               <kubepods.jar>${packaged.jar}</kubepods.jar>
               <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
             </systemPropertyVariables>
@@ -507,6 +511,7 @@
         </property>
       </activation>
       <properties>
+        <tests.timeout>30 m</tests.timeout>
         <excludedGroups>stress</excludedGroups>
       </properties>
     </profile>
@@ -514,6 +519,7 @@
     <profile>
       <id>stress</id>
       <properties>
+        <tests.timeout>30 m</tests.timeout>
         <excludedGroups/>
         <unit.tests.stress>true</unit.tests.stress>
       </properties>
@@ -527,15 +533,63 @@
         </property>
       </activation>
       <properties>
+        <tests.timeout>30 m</tests.timeout>
         <excludedGroups/>
         <!-- The class is in only one of the modules. -->
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
+    <!-- Runs PIT: it changes the classes of -DtargetClasses, and lists each change that no short test of -DtargetTests notices. -->
+    <profile>
+      <id>pit</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <!-- PIT cannot resolve the properties in Surefire's arguments. -->
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <jvmArgs>
+                <jvmArg>-XX:+UseSerialGC</jvmArg>
+                <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
+              </jvmArgs>
+              <excludedGroups>
+                <group>long</group>
+                <group>stress</group>
+              </excludedGroups>
+              <outputFormats>
+                <format>HTML</format>
+                <format>CSV</format>
+              </outputFormats>
+              <!-- The class is in only one of the modules. -->
+              <failWhenNoMutations>false</failWhenNoMutations>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- ./mvnw -Pfuzz test: what meets bytes from outside. -->
     <profile>
       <id>fuzz</id>
       <properties>
+        <tests.timeout>30 m</tests.timeout>
         <unit.tests>**/FuzzRun.java</unit.tests>
         <unit.tests.quiet>false</unit.tests.quiet>
       </properties>
@@ -545,6 +599,7 @@
     <profile>
       <id>benchmark</id>
       <properties>
+        <tests.timeout>30 m</tests.timeout>
         <unit.tests>%regex[.*/(Tick|Parser|Kmsg)Benchmark.*]</unit.tests>
         <unit.tests.forks>1</unit.tests.forks>
         <unit.tests.jit/>

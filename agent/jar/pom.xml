@@ -78,7 +78,6 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <!-- The module's own jar stays unshaded, so that the lab does not get each library twice. -->
               <outputFile>${packaged.jar}</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
@@ -163,6 +162,27 @@
                   <resource>META-INF/io.netty.versions.properties</resource>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Installs the shaded jar instead of the module's own, which is empty. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${packaged.jar}</file>
+              <pomFile>${project.file}</pomFile>
             </configuration>
           </execution>
         </executions>

@@ -26,6 +26,7 @@
       <groupId>io.kubepods</groupId>
       <artifactId>kubepods-exporter</artifactId>
       <version>${project.version}</version>
+      <type>pom</type><!-- the shaded jar would bring each class a second time -->
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -90,6 +91,10 @@
         <configuration>
           <failIfNoTests>${packaged.tests.required}</failIfNoTests>
           <failIfNoSpecifiedTests>${packaged.tests.required}</failIfNoSpecifiedTests>
+          <systemPropertyVariables>
+            <!-- Live tests wait for kernels and clusters. -->
+            <junit.jupiter.execution.timeout.default>30 m</junit.jupiter.execution.timeout.default>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

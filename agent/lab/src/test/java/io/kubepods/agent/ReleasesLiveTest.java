@@ -130,7 +130,9 @@ class ReleasesLiveTest {
     }
 
     private static String mainClass(String commit) {
-        return Releases.isAtLeast(commit, WITH_ABILITIES) ? "io.kubepods.plugin.Plugin" : "io.kubepods.agent.plugin.Plugin";
+        return Releases.isAtLeast(commit, WITH_ABILITIES)
+                ? "io.kubepods.plugin.Plugin"
+                : "io.kubepods.agent.plugin.Plugin";
     }
 
     /** The template is Guaranteed, so a plugin that finds the raise also raises the request. */

@@ -22,7 +22,18 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The code of each commit wrote its state file, with OOMs and terminations of many causes. The files must not be regenerated. */
 @ParameterizedClass
-@ValueSource(strings = {"493012cb", "91f658b8", "1ed7e784", "40012ceb", "6b058f06", "cd7c01b8", "4c4a60a2", "f0eb8269", "a565b302"})
+@ValueSource(
+        strings = {
+            "493012cb",
+            "91f658b8",
+            "1ed7e784",
+            "40012ceb",
+            "6b058f06",
+            "cd7c01b8",
+            "4c4a60a2",
+            "f0eb8269",
+            "a565b302"
+        })
 class ReleasedStateTest {
     private static final JsonMapper JSON = JsonMapper.shared();
 
