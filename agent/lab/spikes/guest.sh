@@ -11,12 +11,14 @@ cd "$share/../../../.." # the repository
 . agent/lab/cluster/monitoring.sh
 export REGISTRY='' STACK=stack COMMIT=0.1.0-SNAPSHOT
 
-# The pod runs its script whenever the file /tmp/go appears.
-run_on_demand() { run_pod "$1" Always "memory: $2" "while true; do until rm /tmp/go 2>/dev/null; do sleep 1; done; $3; done"; }
+# The pod runs its script for each line in the pipe /tmp/go. Polling would keep the guest busy.
+run_on_demand() { run_pod "$1" Always "memory: $2" "mkfifo /tmp/go; while read line </tmp/go; do $3; done"; }
 trigger() { # POD [FILE]
-  await pod_has "$1" '.status.containerStatuses[0].state.running'
+  local pipe
+  pipe=/var/lib/kubelet/pods/$(api "lab/pods/$1" | jq -r .metadata.uid)/volumes/kubernetes.io~empty-dir/tmp/go
+  await test -p "$pipe"
+  echo >"$pipe" # waits until the container runs
   echo "$1 $EPOCHSECONDS" >>"${2:-/dev/null}"
-  touch "/var/lib/kubelet/pods/$(api "lab/pods/$1" | jq -r .metadata.uid)/volumes/kubernetes.io~empty-dir/tmp/go"
 }
 
 await kubectl apply --server-side --validate=false -f agent/lab/cluster/objects.yaml
