@@ -21,6 +21,7 @@ trigger() { # POD [FILE]
   echo "$1 $EPOCHSECONDS" >>"${2:-/dev/null}"
 }
 
+dmesg --follow >"$out/kernel" &
 await kubectl apply --server-side --validate=false -f agent/lab/cluster/objects.yaml
 bash -e "$share/readme.sh"
 upgrade --set podMonitor.interval=30s
@@ -50,4 +51,3 @@ for gauge in working_set_max working_set usage; do
   query "kubepods_container_memory_${gauge}_bytes{namespace=\"lab\"}[1h]" >"$out/$gauge.json"
 done
 query "$(<"$share/query")" >"$out/ooms.json"
-dmesg >"$out/kernel"

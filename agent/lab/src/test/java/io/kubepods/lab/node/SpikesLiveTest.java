@@ -42,6 +42,7 @@ class SpikesLiveTest {
                 .valueStream();
     }
 
+    /** Returns 0 if there is no sample, as in a crash loop. */
     private static long highest(String gauge, String pod, long from, long to) throws IOException {
         return results(gauge)
                 .filter(series -> series.at("/metric/pod").asString().equals(pod))
@@ -50,7 +51,7 @@ class SpikesLiveTest {
                         sample.get(0).asDouble() >= from && sample.get(0).asDouble() <= to)
                 .mapToLong(sample -> Long.parseLong(sample.get(1).asString()))
                 .max()
-                .orElseThrow();
+                .orElse(0);
     }
 
     /** Returns the gauge's highest value after each event in the file. */
@@ -91,7 +92,7 @@ class SpikesLiveTest {
         assertTrue(highest("usage", "log", 0, Long.MAX_VALUE) >= SPIKE_BYTES, "the log is in the page cache");
         for (String pod : List.of("file", "log")) {
             long bytes = highest("working_set_max", pod, 0, Long.MAX_VALUE);
-            assertTrue(bytes < SPIKE_BYTES / 4, pod + " had " + bytes);
+            assertTrue(bytes > 0 && bytes < SPIKE_BYTES / 4, pod + " had " + bytes);
         }
     }
 
