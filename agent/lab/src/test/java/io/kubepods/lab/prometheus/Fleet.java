@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 final class Fleet {
     static final long NOW = 1_767_225_600L;
     static final int PODS_OF_NODE = 110;
+    static final String OOMS = "kubepods_ooms_total";
 
     private static final int PODS_OF_WORKLOAD = 5;
     private static final int WORKLOADS_OF_NAMESPACE = 20;
@@ -38,6 +40,7 @@ final class Fleet {
                 case NOISY -> value * new SplittableRandom(time).nextDouble(0.9, 1.1);
                 case RISING -> value + slope * (time - BEGIN);
                 case EACH_HOUR -> (double) (time - time % 3_600);
+                case TWICE_AN_HOUR -> Math.floor((time - BEGIN) / 1_800.0);
             };
         }
     }
@@ -46,7 +49,8 @@ final class Fleet {
         CONSTANT,
         NOISY,
         RISING,
-        EACH_HOUR
+        EACH_HOUR,
+        TWICE_AN_HOUR
     }
 
     private final Map<String, List<Original>> metrics = new TreeMap<>();
@@ -120,8 +124,15 @@ final class Fleet {
                 : name.matches(".*(_total|_count|_sum|_bucket|:nonzero)")
                         ? ProblemHistory.RISING
                         : last == values[0] ? ProblemHistory.CONSTANT : ProblemHistory.NOISY;
+        if (name.equals(OOMS) && "recommender".equals(labels.get("container"))) {
+            history = ProblemHistory.TWICE_AN_HOUR; // the demo's last seconds may have no kill
+        }
         metrics.computeIfAbsent(name, key -> new ArrayList<>())
                 .add(new Original(labels, history, last, Math.max(0, last - values[0]) / values.length));
+    }
+
+    void removeOomZeros() {
+        Objects.requireNonNull(metrics.get(OOMS)).removeIf(original -> original.at(NOW) == 0);
     }
 
     private List<Subject> copiesOf(Original original) {

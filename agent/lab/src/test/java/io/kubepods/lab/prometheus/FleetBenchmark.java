@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,11 +32,16 @@ import tools.jackson.databind.ObjectMapper;
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class FleetBenchmark {
     private static final String BASELINE = "91f658b8";
+    private static final String WITHOUT_ZEROS = "a565b302";
 
     /** @param peak the most samples that one query held at once; Prometheus allows 50 million */
     private record Cost(double samples, double cpuSeconds, long peak) {
         Cost plus(Cost other) {
             return new Cost(samples + other.samples, cpuSeconds + other.cpuSeconds, Math.max(peak, other.peak));
+        }
+
+        Cost times(double factor) {
+            return new Cost(factor * samples, factor * cpuSeconds, peak);
         }
     }
 
@@ -46,24 +53,43 @@ class FleetBenchmark {
         int nodes = Integer.getInteger("benchmark.nodes", 40);
         String profile = System.getProperty("benchmark.profile", "lean");
         Fleet fleet = fleet(nodes, profile);
-        Map<String, Cost> now = measure(profile, nodes, fleet, new ShippedQueries(null));
-        Map<String, Cost> before = measure(BASELINE, nodes, fleet, new ShippedQueries(BASELINE));
+        Map<String, Cost> now = measure(profile, nodes, fleet, new ShippedQueries(null), 1);
+        Map<String, Cost> before = measure(BASELINE, nodes, fleet, new ShippedQueries(BASELINE), 1);
         assertAll(now.keySet().stream().map(part -> () -> assertReadsNoMore(part, before, now)));
     }
 
-    /** 91 nodes have 10,010 pods. */
+    /** 91 nodes have 10,010 pods. The earlier agent had no OOM counters at 0. */
     @Test
     void firstScreen() throws Exception {
         Fleet fleet = fleet(91, "lean");
-        measure("first-screen", 91, fleet, ShippedQueries.ofFirstScreen(null));
-        measure("first-screen-f0eb8269", 91, fleet, ShippedQueries.ofFirstScreen("f0eb8269"));
+        long counters = fleet.series(Fleet.OOMS::equals);
+        double now = firstScreenSeconds("first-screen", fleet, null);
+        fleet.removeOomZeros();
+        long withKills = fleet.series(Fleet.OOMS::equals);
+        assertTrue(0 < withKills && withKills < counters, withKills + " of " + counters + " counters have kills");
+        double before = firstScreenSeconds("first-screen-" + WITHOUT_ZEROS, fleet, WITHOUT_ZEROS);
+        System.out.printf(
+                Locale.ROOT,
+                "%.2f CPU seconds with %d OOM counters. %s: %.2f with %d. Ratio: %.2f%n",
+                now,
+                counters,
+                WITHOUT_ZEROS,
+                before,
+                withKills,
+                now / before);
+    }
+
+    private double firstScreenSeconds(String name, Fleet fleet, @Nullable String commit) throws Exception {
+        return measure(name, 91, fleet, ShippedQueries.ofFirstScreen(commit), 5).values().stream()
+                .mapToDouble(Cost::cpuSeconds)
+                .sum();
     }
 
     @Test
     void large() throws Exception {
         int nodes = Integer.getInteger("benchmark.nodes", 500);
         String profile = System.getProperty("benchmark.profile", "lean");
-        measure(profile, nodes, fleet(nodes, profile), new ShippedQueries(null));
+        measure(profile, nodes, fleet(nodes, profile), new ShippedQueries(null), 1);
     }
 
     private static void assertReadsNoMore(String part, Map<String, Cost> before, Map<String, Cost> now) {
@@ -91,8 +117,8 @@ class FleetBenchmark {
         }
     }
 
-    /** Returns the cost of loading each dashboard once, and of a minute of the rules. */
-    private Map<String, Cost> measure(String name, int nodes, Fleet fleet, ShippedQueries queries)
+    /** Returns the cost of loading each dashboard once, and of a minute of the rules, as the mean of the rounds. */
+    private Map<String, Cost> measure(String name, int nodes, Fleet fleet, ShippedQueries queries, int rounds)
             throws IOException, InterruptedException {
         Path own = Files.createTempDirectory(directory, name);
         fleet.write(own.resolve("data"), queries);
@@ -104,10 +130,13 @@ class FleetBenchmark {
             prometheus.await("1", "vector(1)");
             assertEquals(
                     "" + nodes * Fleet.PODS_OF_NODE, prometheus.query("sum(kubepods_pod_info @ " + Fleet.NOW + ")"));
-            for (Request request : queries.requests()) {
-                Cost cost = run(prometheus, request, failures);
-                parts.merge(request.part(), cost, Cost::plus);
-                details.merge(request.part() + ": " + request.title(), cost, Cost::plus);
+            Map<String, String> hidden = new HashMap<>();
+            for (int round = 0; round < rounds; round++) {
+                for (Request request : queries.requests()) {
+                    Cost cost = run(prometheus, request, hidden, failures).times(request.times() / rounds);
+                    parts.merge(request.part(), cost, Cost::plus);
+                    details.merge(request.part() + ": " + request.title(), cost, Cost::plus);
+                }
             }
         }
         String title = name + "-" + nodes;
@@ -123,17 +152,21 @@ class FleetBenchmark {
         return parts;
     }
 
-    private static Cost run(RunningPrometheus prometheus, Request request, List<String> failures)
+    private static Cost run(
+            RunningPrometheus prometheus, Request request, Map<String, String> hidden, List<String> failures)
             throws IOException, InterruptedException {
         Duration before = prometheus.cpuTime();
-        JsonNode answer = new ObjectMapper().readTree(prometheus.get(request.path()));
+        JsonNode answer = new ObjectMapper().readTree(prometheus.get(request.path(hidden)));
         if (answer.has("error")) {
             failures.add(request.part() + ": " + request.title() + ": " + answer.path("error"));
         }
+        if (!request.regex().isEmpty()) {
+            hidden.put(request.title(), GrafanaVariables.all(request.regex(), answer.at("/data/result")));
+        }
         JsonNode samples = answer.at("/data/stats/samples");
         return new Cost(
-                request.times() * samples.path("totalQueryableSamples").asLong(0),
-                request.times() * prometheus.cpuTime().minus(before).toMillis() / 1e3,
+                samples.path("totalQueryableSamples").asDouble(0),
+                prometheus.cpuTime().minus(before).toMillis() / 1e3,
                 samples.path("peakSamples").asLong(0));
     }
 
@@ -141,7 +174,7 @@ class FleetBenchmark {
         StringBuilder table = new StringBuilder(
                 "| " + title + " | samples | CPU seconds | samples at once |\n| --- | --- | --- | --- |\n");
         costs.forEach((part, cost) -> table.append(String.format(
-                Locale.ROOT, "| %s | %,.0f | %.1f | %,d |%n", part, cost.samples(), cost.cpuSeconds(), cost.peak())));
+                Locale.ROOT, "| %s | %,.0f | %.2f | %,d |%n", part, cost.samples(), cost.cpuSeconds(), cost.peak())));
         return table.toString();
     }
 }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,18 +27,28 @@ final class ShippedQueries {
     /** The default of kube-prometheus-stack. */
     private static final String EVALUATION_INTERVAL = "30s";
 
+    private static final String INSTANT = "query?time=" + Fleet.NOW + "&stats=all&query=";
+
     private static final Pattern SELECTOR =
             Pattern.compile("([\\w:]+)(?:\\{[^}]*})?(?:\\[(\\w+)[:\\w]*])?(?: offset (\\w+))?");
     private static final Pattern SUBQUERY = Pattern.compile("\\)\\[(\\w+):");
-    private static final Pattern QUERY_RESULT = Pattern.compile("query_result\\((.*)\\)");
     private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.*), (\\w+)\\)");
 
     /**
      * @param part {@link #RULES}, or a dashboard
-     * @param title a rule's group, or a panel
-     * @param times how often a rule runs in a minute; 1 for a panel
+     * @param title a rule's group, a panel, or a variable
+     * @param start the path up to the expression
+     * @param expression still has the names of hidden variables
+     * @param times how often a rule runs in a minute; 1 fa panel, or a variable
+     * @param start the path up to the expression
+     * @param expression still has the names of hidden variables
+     * @param regex finds the values of a hidden variable; "" for other requests
      */
-    record Request(String part, String title, String path, double times) {}
+    record Request(String part, String title, String start, String expression, double times, String regex) {
+        String path(Map<String, String> hidden) {
+            return "/api/v1/" + start + URLEncoder.encode(GrafanaVariables.fillIn(expression, hidden), UTF_8);
+        }
+    }
 
     private final List<Request> requests = new ArrayList<>();
     private final Map<String, Long> intervals = new HashMap<>();
@@ -66,7 +75,7 @@ final class ShippedQueries {
         ShippedQueries queries = new ShippedQueries();
         queries.intervals.putAll(new ShippedQueries(commit).intervals);
         queries.addDashboard(dashboard);
-        queries.path("", "kubepods_pod_info", 0); // the benchmark counts the pods by it
+        queries.noteHistory("kubepods_pod_info", 0); // the benchmark counts the pods by it
         return queries;
     }
 
@@ -93,11 +102,8 @@ final class ShippedQueries {
         for (JsonNode rule : group.path("rules")) {
             intervals.put(rule.path("record").asString(""), interval);
             // Counted, because Prometheus does not turn the result of a rule into JSON.
-            String path = path(
-                    "query?time=" + Fleet.NOW + "&stats=all&query=",
-                    "count(" + rule.path("expr").asString() + ")",
-                    0);
-            requests.add(new Request(RULES, group.path("name").asString(), path, 60.0 / interval));
+            String counted = "count(" + rule.path("expr").asString() + ")";
+            add(new Request(RULES, group.path("name").asString(), INSTANT, counted, 60.0 / interval, ""), 0);
         }
     }
 
@@ -108,21 +114,20 @@ final class ShippedQueries {
         Map<String, String> variables = new HashMap<>(Map.of("__range", range + "s"));
         for (JsonNode variable : dashboard.at("/templating/list")) {
             String name = variable.path("name").asString();
-            String query = variable.at("/query/query").asString("");
+            String query = GrafanaVariables.fillIn(variable.at("/query/query").asString(""), variables);
             Matcher labels = LABEL_VALUES.matcher(query);
-            Matcher result = QUERY_RESULT.matcher(query);
+            Matcher result = GrafanaVariables.QUERY_RESULT.matcher(query);
+            boolean isHidden = variable.path("hide").asInt(0) == 2;
             if (labels.matches()) {
                 String start = "label/" + labels.group(2) + "/values" + period + "&match%5B%5D=";
-                requests.add(new Request(part, name, path(start, filledIn(labels.group(1), variables), range), 1));
+                add(new Request(part, name, start, labels.group(1), 1, ""), range);
             } else if (result.matches()) {
-                String start = "query?time=" + Fleet.NOW + "&stats=all&query=";
-                requests.add(new Request(part, name, path(start, filledIn(result.group(1), variables), 0), 1));
+                String regex = isHidden ? variable.path("regex").asString() : "";
+                add(new Request(part, name, INSTANT, result.group(1), 1, regex), 0);
             }
-            boolean isHidden = variable.path("hide").asInt(0) == 2;
-            variables.put(
-                    name,
-                    variable.path("allValue")
-                            .asString(isHidden ? "(pod-10|pod-11|pod-12|pod-13|pod-14)" : Fleet.selected(name)));
+            if (!isHidden) {
+                variables.put(name, variable.path("allValue").asString(Fleet.selected(name)));
+            }
         }
         // Folded rows count too, although Grafana loads them only when they are opened.
         for (JsonNode panel : Stream.of("/panels", "/annotations/list")
@@ -130,22 +135,23 @@ final class ShippedQueries {
                 .flatMap(each -> each.has("panels") ? each.path("panels").valueStream() : Stream.of(each))
                 .toList()) {
             GrafanaIntervals grafana = GrafanaIntervals.of(panel, range, SCRAPE_INTERVAL);
-            long step = grafana.step();
             variables.putAll(grafana.variables());
             for (JsonNode target : panel.has("target") ? List.of(panel.path("target")) : panel.path("targets")) {
-                boolean isInstant = target.path("instant").asBoolean(false);
-                String start = isInstant ? "query?time=" + Fleet.NOW : "query_range" + period + "&step=" + step;
-                String path = path(
-                        start + "&stats=all&query=",
-                        filledIn(target.path("expr").asString(), variables),
-                        isInstant ? 0 : range);
-                requests.add(new Request(part, panel.path("title").asString("marks"), path, 1));
+                String start = grafana.request(target, Fleet.NOW) + "&stats=all&query=";
+                String expression = GrafanaVariables.fillIn(target.path("expr").asString(), variables);
+                add(
+                        new Request(part, panel.path("title").asString("marks"), start, expression, 1, ""),
+                        target.path("instant").asBoolean(false) ? 0 : range);
             }
         }
     }
 
-    /** Also notes which history the expression reads. */
-    private String path(String start, String expression, long range) {
+    private void add(Request request, long range) {
+        requests.add(request);
+        noteHistory(request.expression(), range);
+    }
+
+    private void noteHistory(String expression, long range) {
         long subquery = SUBQUERY.matcher(expression)
                 .results()
                 .mapToLong(match -> seconds(match.group(1)))
@@ -159,13 +165,6 @@ final class ShippedQueries {
                 readOfAllNodes.merge(selector.group(1), history, Math::max);
             }
         }
-        return "/api/v1/" + start + URLEncoder.encode(expression, UTF_8);
-    }
-
-    private static String filledIn(String expression, Map<String, String> variables) {
-        return Pattern.compile("\\$(\\w+)")
-                .matcher(expression)
-                .replaceAll(match -> Objects.requireNonNull(variables.get(match.group(1))));
     }
 
     static long seconds(@Nullable String duration) {
