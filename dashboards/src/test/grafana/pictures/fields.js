@@ -6,7 +6,7 @@ import { lastValueFrom } from 'rxjs';
 const OF_NUMBERS = ['unit', 'decimals', 'min', 'max'];
 const STANDARD = [...OF_NUMBERS, 'color', 'thresholds', 'mappings', 'links', 'noValue'];
 const OF_TABLES = ['align', 'cellOptions', 'minWidth', 'width', 'wrapText'];
-const OF_GRAPHS = ['axisPlacement', 'axisSoftMax', 'drawStyle', 'fillOpacity', 'lineStyle', 'lineWidth', 'showPoints', 'spanNulls', 'stacking'];
+const OF_GRAPHS = ['axisPlacement', 'axisSoftMax', 'drawStyle', 'fillOpacity', 'lineStyle', 'lineWidth', 'pointSize', 'showPoints', 'spanNulls', 'stacking'];
 
 const setting = (path, isCustom) => ({
   id: isCustom ? `custom.${path}` : path,

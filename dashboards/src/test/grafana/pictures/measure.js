@@ -76,7 +76,7 @@ export function firstScreen() {
       .filter(cells => cells.length > 0 && cells.every(isVisible))
       .map(cells => cells.map(cell => cell.textContent + (isCut(cell) ? '…' : '')).join(' | '));
     const texts = [...panel.querySelectorAll('[data-text]')].filter(isVisible).map(text => `${panel.dataset.panel}: ${text.textContent}`);
-    const legend = [...panel.querySelectorAll('li button')].filter(name => name.textContent && isVisible(name)).map(name => `${panel.dataset.panel}: ${name.textContent}`);
+    const legend = [...panel.querySelectorAll('li button, td button')].filter(name => name.textContent && isVisible(name)).map(name => `${panel.dataset.panel}: ${name.textContent.trim()}`);
     return [...rows, ...texts, ...legend];
   });
 }

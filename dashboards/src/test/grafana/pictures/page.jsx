@@ -82,20 +82,23 @@ function unfold(panels) {
 async function load(json, prometheus) {
   const panel = { ...json, title: prometheus.interpolate(json.title) };
   try {
-    return { panel, frames: panel.type === 'row' ? [] : await prepare(panel, await prometheus.frames(panel), theme) };
+    return { panel, frames: panel.type === 'row' ? [] : await prepare(panel, await prometheus.frames(panel, place(panel.gridPos).width), theme) };
   } catch (error) {
     return { panel, frames: [], error: String(error) };
   }
 }
 
-function Place(props) {
-  const { type, title, collapsed, gridPos: { x, y, w, h } } = props.panel;
+function place({ x, y, w, h }) {
   const column = (innerWidth - 2 * MARGIN + GAP) / COLUMNS;
-  const size = { width: Math.round(w * column - GAP), height: h * LINE - GAP };
-  const style = { position: 'absolute', left: Math.round(MARGIN + x * column), top: GAP / 2 + y * LINE, ...size };
+  return { left: Math.round(MARGIN + x * column), top: GAP / 2 + y * LINE, width: Math.round(w * column - GAP), height: h * LINE - GAP };
+}
+
+function Place(props) {
+  const { type, title, collapsed, gridPos } = props.panel;
+  const style = { position: 'absolute', ...place(gridPos) };
   if (type === 'row') {
-    return <h5 style={{ ...style, lineHeight: `${size.height}px` }}><Icon name={collapsed ? 'angle-right' : 'angle-down'} /> {title}</h5>;
+    return <h5 style={{ ...style, lineHeight: `${style.height}px` }}><Icon name={collapsed ? 'angle-right' : 'angle-down'} /> {title}</h5>;
   }
   const sentences = (props.frames[0]?.fields ?? []).filter(field => field.config.custom?.minWidth).map(field => field.state.displayName);
-  return <div style={style} data-panel={title} data-sentences={JSON.stringify(sentences)}><Panel {...props} {...size} /></div>;
+  return <div style={style} data-panel={title} data-sentences={JSON.stringify(sentences)}><Panel {...props} width={style.width} height={style.height} /></div>;
 }

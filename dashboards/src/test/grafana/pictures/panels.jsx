@@ -57,7 +57,8 @@ function Table({ panel, frames, width, height }) {
 }
 
 function Graph({ panel, frames, marks, timeRange, width, height }) {
-  const withGaps = frames.map(frame => nullToValue(applyNullInsertThreshold({ frame })));
+  const edges = { refFieldPseudoMin: timeRange.from.valueOf(), refFieldPseudoMax: timeRange.to.valueOf() };
+  const withGaps = frames.map(frame => nullToValue(applyNullInsertThreshold({ frame, ...edges })));
   return (
     <TimeSeries frames={withGaps} structureRev={1} timeRange={timeRange} timeZone="utc" legend={panel.options.legend} width={width} height={height}>
       {config => <Marks config={config} marks={marks} />}

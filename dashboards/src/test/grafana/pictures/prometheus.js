@@ -1,8 +1,7 @@
 // Runs queries as Grafana's data source for Prometheus does. That data source is not on npm without its server.
-import { dateTime, rangeUtil, renderLegendFormat, toDataFrame } from '@grafana/data';
+import { dateTime, rangeUtil, renderLegendFormat, stringToJsRegex, toDataFrame } from '@grafana/data';
 
 const SCRAPE_SECONDS = 15;
-const MAX_POINTS = 900;
 
 /** @param view.from, view.to in seconds. view.relabel may change the labels of each result */
 export class Prometheus {
@@ -10,9 +9,9 @@ export class Prometheus {
     this.view = view;
   }
 
-  /** Returns the data frames of a panel's queries. */
-  async frames(panel) {
-    const step = this.step(panel.interval);
+  /** Returns the data frames of a panel's queries. By default, Grafana asks for a point for each pixel of the panel's width. */
+  async frames(panel, width) {
+    const step = this.step(panel.maxDataPoints ?? width, panel.interval);
     const results = await Promise.all(panel.targets.map(target => this.query(target, step)));
     const severalAnswer = results.filter(result => result.length > 0).length > 1;
     return panel.targets.flatMap((target, i) =>
@@ -26,13 +25,14 @@ export class Prometheus {
     for (const { name, query, regex } of variables.filter(variable => variable.hide === 2)) {
       const result = await this.query({ expr: query.query.match(/^query_result\((.+)\)\s*$/)[1], instant: true }, SCRAPE_SECONDS, labels => labels);
       const lines = result.map(({ labels }) => Object.entries(labels).map(([label, value]) => `${label}="${value}"`).join());
-      this.view.variables[name] = `(${lines.map(line => line.match(regex.slice(1, -1))[1]).join('|')})`;
+      const values = lines.flatMap(line => [...line.matchAll(stringToJsRegex(regex))].map(match => match[1]));
+      this.view.variables[name] = `(${values.join('|')})`;
     }
   }
 
   /** Returns the times of an annotation whose values are times, in milliseconds. */
   async marks(annotation) {
-    const result = await this.query(annotation.target, this.step(annotation.target.interval));
+    const result = await this.query(annotation.target, this.step(innerWidth, annotation.target.interval));
     return [...new Set(result.flatMap(series => series.values.map(([, value]) => Number(value))))];
   }
 
@@ -43,14 +43,15 @@ export class Prometheus {
     return text.replace(/\$(\w+)/g, (unknown, name) => all[name] ?? unknown);
   }
 
-  step(least = `${SCRAPE_SECONDS}s`) {
+  step(points, least = `${SCRAPE_SECONDS}s`) {
     const range = { from: dateTime(1000 * this.view.from), to: dateTime(1000 * this.view.to) };
-    return rangeUtil.calculateInterval(range, MAX_POINTS, least).intervalMs / 1000;
+    return rangeUtil.calculateInterval(range, points, least).intervalMs / 1000;
   }
 
   async query(target, step, relabel = this.view.relabel) {
     const { from, to } = this.view;
-    const time = target.instant ? { time: to } : { start: from, end: to, step };
+    const roundDown = second => second - second % step;
+    const time = target.instant ? { time: to } : { start: roundDown(from), end: roundDown(to), step };
     const body = new URLSearchParams({ query: this.interpolate(target.expr, step), ...time });
     const response = await fetch(`/api/v1/${target.instant ? 'query' : 'query_range'}`, { method: 'POST', body });
     const answer = await response.json();

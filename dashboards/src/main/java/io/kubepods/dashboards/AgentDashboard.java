@@ -115,6 +115,7 @@ final class AgentDashboard {
             "kubepods / Agent",
             "Which agents are down, blind or late, and what they cost.",
             "now-3h",
+            "5m",
             List.of(Variable.CLUSTER, Variable.NODES),
             List.of(),
             List.of(AlertPanels.OF_AGENTS, CPU.size(9, 8), MEMORY.size(9, 8), COUNT.size(6, 4), DOWN.size(6, 4)),
@@ -132,11 +133,14 @@ final class AgentDashboard {
                         unit,
                         description + " Select a node to see only its agent.",
                         line("highest", "max(" + ofEach + ")"))
+                .as(Graph.Shape.TREND)
                 .ifEmpty(EmptyText.LEAN);
     }
 
     private static Graph errors(String title, String description, Graph.Line... lines) {
-        return Graph.of(title, Unit.PER_SECOND, description, lines).ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
+        return Graph.of(title, Unit.PER_SECOND, description, lines)
+                .as(Graph.Shape.TREND)
+                .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
     }
 
     private static String rate(String labels, String counter) {

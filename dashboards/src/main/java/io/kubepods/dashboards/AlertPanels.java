@@ -5,6 +5,7 @@ import static io.kubepods.dashboards.Column.CONTAINER;
 import static io.kubepods.dashboards.Column.NAMESPACE;
 import static io.kubepods.dashboards.Column.NODE;
 import static io.kubepods.dashboards.Column.POD;
+import static io.kubepods.dashboards.Column.SEVERITY;
 import static io.kubepods.dashboards.Column.WORKLOAD;
 import static io.kubepods.dashboards.Column.label;
 import static io.kubepods.dashboards.Column.value;
@@ -15,9 +16,7 @@ final class AlertPanels {
     private static final String IN_NAMESPACE =
             "ALERTS{cluster=~\"$cluster\", namespace=~\"$namespace\", " + FIRING + "}";
     private static final String SAME_FIX = "(cluster, namespace, workload, container, setting, limit, request)";
-    private static final String NONE = "No alert fires, or this data source does not run our alerting rules.";
 
-    private static final Column SEVERITY = label("Severity", "severity", 80);
     private static final Column ALERT = label("Alert", "alertname", 245);
     private static final Column SETTING = label("Set", "setting", 135).growingFrom(135);
 
@@ -26,20 +25,27 @@ final class AlertPanels {
             SEVERITY,
             ALERT,
             CLUSTER,
-            NAMESPACE,
+            NAMESPACE.growingFrom(100),
             WORKLOAD.growingFrom(130),
             POD.growingFrom(100),
             NODE.growingFrom(100),
-            CONTAINER,
+            CONTAINER.growingFrom(90),
             SETTING);
 
-    /** Alerts by workload have no label pod. A pod that lived only briefly has no kubepods_pod_info. */
+    /**
+     * The workloads of the selected pods. A pod that lived only briefly has no kubepods_pod_info. As part of the table's query, this would be too
+     * long for VictoriaMetrics.
+     */
+    static final Variable OWNERS = Variable.hidden(
+            "owners",
+            "workload",
+            "group by (workload) (last_over_time(kubepods_pod_info{@}[1h]) or last_over_time(kubepods_alert{@}[1h]))");
+
+    /** Alerts by workload have no label pod. */
     static final Table OF_PODS = table(
             """
-        ALERTS{@, %s}
-        or %s
-          and on (workload) (last_over_time(kubepods_pod_info{@}[1h])
-            or last_over_time(kubepods_alert{@}[1h]))""".formatted(FIRING, IN_NAMESPACE),
+        ALERTS{@, %1$s}
+        or ALERTS{cluster=~"$cluster", namespace=~"$namespace", workload=~"$owners", workload!="", %1$s}""".formatted(FIRING),
             SEVERITY,
             ALERT,
             WORKLOAD.growingFrom(130),
@@ -56,7 +62,7 @@ final class AlertPanels {
                     CLUSTER,
                     NODE,
                     label("Problem", "problem", 200))
-            .ifEmpty(NONE);
+            .ifEmpty(EmptyText.NO_ALERT);
 
     private AlertPanels() {}
 
@@ -75,7 +81,8 @@ final class AlertPanels {
                         labels)
                 .plus(
                         value("To memory", Unit.MEBIBYTES, withValue.formatted(memory)),
-                        value("To CPU", Unit.MILLICORES, withValue.formatted(cpu)))
-                .ifEmpty(NONE);
+                        value("To CPU", Unit.MILLICORES, withValue.formatted(cpu))
+                                .width(80))
+                .ifEmpty(EmptyText.NO_ALERT);
     }
 }

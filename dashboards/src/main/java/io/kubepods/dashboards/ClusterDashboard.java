@@ -12,49 +12,32 @@ import java.util.List;
 
 /** The alerts of the cluster, and its worst pods. */
 final class ClusterDashboard {
-    private static final String POD_NAME = "{{namespace}}/{{pod}}";
+    private static final String POD_NAME = "{{pod}} in {{namespace}}";
 
-    /** label_replace lets max see both ratios of a container: that by its own limit, and that by its pod's. */
-    private static final Variable THROTTLED_PODS = Variable.worstPods("throttled_pods", """
-        sum_over_time(kubepods_container_cpu_throttle_ratio{@}[$__range]) > 0
-        or label_replace(sum_over_time(kubepods_container_cpu_throttle_ratio_by_pod{@}[$__range]) > 0, "limit", "pod", "", "")""");
+    private static final WorstPods THROTTLED = WorstPods.of(
+            "throttled",
+            "Throttle ratio",
+            Unit.SHARE,
+            "The share of throttled periods. A high ratio alone does no harm.",
+            line(POD_NAME, "kubepods_container_cpu_throttle_ratio{@}"),
+            line("by the pod's limit: " + POD_NAME, "kubepods_container_cpu_throttle_ratio_by_pod{@}"));
 
-    private static final Graph RATIO = Graph.of(
-                    "Throttle ratio",
-                    Unit.SHARE,
-                    "The share of throttled periods, for the five pods with the most throttling in the time range. The hidden variable throttled_pods chooses them. A high ratio alone does no harm.",
-                    line(POD_NAME, """
-        max by (cluster, namespace, pod) (
-          kubepods_container_cpu_throttle_ratio{@, pod=~"$throttled_pods"}
-          or label_replace(kubepods_container_cpu_throttle_ratio_by_pod{@, pod=~"$throttled_pods"}, "limit", "pod", "", ""))"""))
-            .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
+    private static final WorstPods DELAYED = WorstPods.of(
+            "delayed",
+            "Delay",
+            Unit.SECONDS,
+            "The delay by a CPU limit, or by other work. While a container does not catch up, the delay by its limit is an upper bound.",
+            line(POD_NAME, "kubepods_container_cpu_throttle_delay_seconds{@}"),
+            line("by others: " + POD_NAME, "kubepods_container_cpu_contention_delay_seconds{@}"));
 
-    private static final Variable DELAYED_PODS = Variable.worstPods("delayed_pods", """
-        max_over_time(kubepods_container_cpu_contention_delay_seconds{@}[$__range])
-        or max_over_time(kubepods_container_cpu_throttle_delay_seconds{@}[$__range])""");
-
-    private static final Graph DELAY = Graph.of(
-                    "Delay",
-                    Unit.SECONDS,
-                    "The delay by neighbours, or else by a CPU limit, for the five pods that the hidden variable delayed_pods chooses. A container that is always at its limit has no estimate.",
-                    line(POD_NAME, """
-        max by (cluster, namespace, pod) (
-          kubepods_container_cpu_contention_delay_seconds{@, pod=~"$delayed_pods"}
-          or kubepods_container_cpu_throttle_delay_seconds{@, pod=~"$delayed_pods"})"""))
-            .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
-
-    private static final Variable FULL_PODS = Variable.worstPods("full_pods", """
-        max_over_time(kubepods_container_memory_working_set_bytes{@}[$__range])
-        / max_over_time(kubepods_container_memory_limit_bytes{@}[$__range])""");
-
-    private static final Graph WORKING_SET = Graph.of(
+    private static final WorstPods FULL = WorstPods.of(
+            "full",
             "Working set / limit",
             Unit.SHARE,
-            "The five pods that came closest to a container's memory limit. The hidden variable full_pods chooses them. Page cache or a fixed heap can stay near the limit without harm.",
-            line(POD_NAME, """
-        max by (cluster, namespace, pod) (
-          kubepods_container_memory_working_set_bytes{@, pod=~"$full_pods"}
-          / kubepods_container_memory_limit_bytes{@, pod=~"$full_pods"})"""));
+            "A container's working set as a share of its own limit. Page cache or a fixed heap can stay near the limit without harm.",
+            line(
+                    POD_NAME,
+                    "kubepods_container_memory_working_set_bytes{@}\n/ kubepods_container_memory_limit_bytes{@}"));
 
     /** The graph names it four times, so more workloads could exceed the 16 KiB that VictoriaMetrics allows. */
     private static final Variable KILLED = Variable.hidden(
@@ -64,11 +47,12 @@ final class ClusterDashboard {
     private static final String OF_KILLED = "workload=~\"$killed|\"";
 
     private static final Graph OOM_KILLS = SharedPanels.oomBars(
-            "namespace, workload",
-            "{{namespace}}/{{workload}}",
-            "@, " + OF_KILLED,
-            OF_KILLED,
-            "The hidden variable killed chooses the 50 workloads with the most kills, so that the graph need not read all counters that are 0.");
+                    "namespace, workload",
+                    "{{workload}} in {{namespace}}",
+                    "@, " + OF_KILLED,
+                    OF_KILLED,
+                    "The hidden variable killed chooses the 50 workloads with the most kills, so that the graph need not read all counters that are 0.")
+            .ranking(Link.toWorkload("__field.labels.namespace", "__field.labels.workload"));
 
     /** With a step of five minutes, a CronJob could always run between two samples. */
     private static final Table MOST_THROTTLED = Table.of(
@@ -85,19 +69,6 @@ final class ClusterDashboard {
           * on (@pod) group_right () kubepods_pod_info{@}
         )[$__range:4m]) / scalar(count_over_time(vector(1)[$__range:4m])))"""))
             .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
-
-    private static final Table MOST_KILLED = Table.of(
-                    "Workloads with the most OOM kills",
-                    "The OOM kills of all replicas in the time range. Processes that were killed together count once.",
-                    CLUSTER,
-                    NAMESPACE,
-                    KIND,
-                    WORKLOAD,
-                    value(
-                            "OOM kills",
-                            Unit.COUNT,
-                            "topk(10, sum by (@workload) (round(increase(kubepods_ooms_total{@}[$__range]))) > 0)"))
-            .ifEmpty(SharedPanels.NO_OOM);
 
     private static final Table NODES = Table.of(
                     Rows.NODES,
@@ -119,21 +90,28 @@ final class ClusterDashboard {
             "kubepods-cluster",
             "kubepods / Cluster",
             "Start here: the open alerts, throttling, working sets and OOM kills.",
-            "now-3h",
-            List.of(Variable.CLUSTER, Variable.NAMESPACES, THROTTLED_PODS, DELAYED_PODS, FULL_PODS, KILLED),
+            "now-1h",
+            "5m",
+            List.of(
+                    Variable.CLUSTER,
+                    Variable.NAMESPACES,
+                    THROTTLED.now(),
+                    THROTTLED.peak(),
+                    FULL.now(),
+                    FULL.peak(),
+                    DELAYED.now(),
+                    DELAYED.peak(),
+                    KILLED),
             List.of(),
             List.of(
-                    RATIO.size(6, 11),
-                    DELAY.size(6, 11),
-                    WORKING_SET.size(6, 11),
-                    OOM_KILLS.size(6, 11),
-                    AlertPanels.OF_CLUSTER.size(24, 9)),
+                    THROTTLED.graph().size(12, 7),
+                    FULL.graph().size(12, 7),
+                    DELAYED.graph().size(12, 6),
+                    OOM_KILLS.size(12, 6),
+                    AlertPanels.OF_CLUSTER.size(24, 7)),
             List.of(
                     Row.of("Problems and terminations", SharedPanels.PROBLEMS.size(24, 12), SharedPanels.TERMINATIONS),
-                    Row.of(
-                            "Top ten workloads of the time range",
-                            MOST_THROTTLED.size(12, 12),
-                            MOST_KILLED.size(12, 12)),
+                    Row.of("Top ten workloads of the time range", MOST_THROTTLED.size(24, 12)),
                     Row.of("Nodes", NODES)));
 
     private ClusterDashboard() {}

@@ -19,25 +19,18 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
     /** Pixels for 45 characters of a pod's or a node's name. */
     private static final int NAME = 390;
 
-    private static final String CHOICES = "${datasource:queryparam}&${cluster:queryparam}&${__url_time_range}";
-
     /** Shown only if the series have this label. */
     static final Column CLUSTER = label("Cluster", "cluster", 95);
 
     static final Column NAMESPACE = label("Namespace", "namespace", 130);
     static final Column KIND = label("Kind", "workload_kind", 110);
-    static final Column WORKLOAD = label("Workload", "workload", 240)
-            .link(
-                    "All replicas",
-                    "/d/kubepods-pod?" + CHOICES
-                            + "&var-namespace=${__data.fields.namespace}&var-workload=${__value.raw:percentencode}&var-pod=$__all");
+    static final Column WORKLOAD =
+            label("Workload", "workload", 240).link(Link.toWorkload("__data.fields.namespace", "__value.raw"));
     static final Column CONTAINER = label("Container", "container", 130);
-    static final Column POD = label("Pod", "pod", NAME)
-            .link(
-                    "The pod's dashboard",
-                    "/d/kubepods-pod?" + CHOICES + "&var-namespace=${__data.fields.namespace}&var-pod=${__value.raw}");
-    static final Column NODE = label("Node", "instance", NAME)
-            .link("The node's dashboard", "/d/kubepods-node?" + CHOICES + "&var-node=${__value.raw}");
+    static final Column POD = label("Pod", "pod", NAME).link(Link.toPod("__data.fields.namespace", "__value.raw"));
+    static final Column NODE = label("Node", "instance", NAME).link(Link.toNode("__value.raw"));
+    static final Column SEVERITY = label("Severity", "severity", 80)
+            .colored(object("critical", object("color", "red"), "warning", object("color", "orange")));
 
     private static final String NONE = "–";
 
@@ -74,6 +67,10 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
         return Stream.of(labels).map(Column::source).collect(Collectors.joining(", "));
     }
 
+    Column width(int pixels) {
+        return with("custom.width", pixels);
+    }
+
     /** Lets it share the rest of the table's width with other such columns. */
     Column growingFrom(int pixels) {
         Column growing = with("custom.minWidth", pixels);
@@ -101,14 +98,23 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
         return new Column(title, rows.each(source), unit, field);
     }
 
-    Column link(String name, String url) {
-        return with("links", List.of(object("title", name, "url", url)));
+    Column link(Link link) {
+        return with("links", List.of(link.json()));
     }
 
     Column yesOrNo() {
-        Object yes = object("text", "yes");
-        Object no = object("text", "no");
-        return with("mappings", List.of(object("type", "value", "options", object("1", yes, "0", no))));
+        return mapped(object("1", object("text", "yes"), "0", object("text", "no")));
+    }
+
+    /** Gives each value a colour, and perhaps another text. */
+    Column colored(Map<String, Object> byValue) {
+        return with("custom.cellOptions", object("type", "color-text"))
+                .with("color", object("mode", "fixed", "fixedColor", "text"))
+                .mapped(byValue);
+    }
+
+    private Column mapped(Map<String, Object> byValue) {
+        return with("mappings", List.of(object("type", "value", "options", byValue)));
     }
 
     private Column with(String setting, Object value) {

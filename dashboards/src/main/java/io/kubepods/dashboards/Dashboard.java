@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  * One dashboard.
  *
  * @param from the start of the default time range
+ * @param refresh longer for a dashboard that costs more or changes more slowly
  * @param variables in addition to $datasource
  * @param marks annotations in every graph
  * @param firstScreen the panels that say what is wrong and what to do
@@ -20,6 +21,7 @@ public record Dashboard(
         String title,
         String description,
         String from,
+        String refresh,
         List<Variable> variables,
         List<Mark> marks,
         List<Panel> firstScreen,
@@ -55,16 +57,6 @@ public record Dashboard(
     /** The file name. */
     public String file() {
         return uid + ".json";
-    }
-
-    /** A long time range costs more and changes more slowly. */
-    String refresh() {
-        return switch (from) {
-            case "now-7d" -> "1h";
-            case "now-24h" -> "15m";
-            case "now-3h" -> "5m";
-            default -> "1m";
-        };
     }
 
     /**

@@ -1,12 +1,22 @@
 package io.kubepods.dashboards;
 
-/** What an empty panel says. It cannot tell a healthy cluster from a profile that lacks its series, so it names that profile. */
-final class EmptyText {
-    static final String ESSENTIAL = "No data. Needs the profile essential.";
-    static final String LEAN = "No data. Needs the profile lean.";
-    static final String NONE_IN_ESSENTIAL = "None reported. Needs the profile essential.";
-    static final String NONE_IN_LEAN = "None reported. Needs the profile lean.";
-    static final String NONE_RECORDED = "None recorded. Needs the profile lean, and the recording rules.";
+/** What an empty panel says. It cannot tell a healthy cluster from a profile that lacks its series, so its description names the profiles. */
+public enum EmptyText {
+    ESSENTIAL("No data", "Needs the profile essential, lean or full."),
+    LEAN("No data", "Needs the profile lean or full."),
+    NONE_IN_ESSENTIAL("None", ESSENTIAL.needs),
+    NONE_IN_LEAN("None", LEAN.needs),
+    NONE_RECORDED("None", "Needs the profile lean or full, and the recording rules."),
+    NO_OOM("None", "Works with every profile."),
+    NO_ALERT("No alert fires, or this data source does not run our alerting rules.", NO_OOM.needs);
 
-    private EmptyText() {}
+    final String text;
+
+    /** The end of the panel's description. */
+    final String needs;
+
+    EmptyText(String text, String needs) {
+        this.text = text;
+        this.needs = needs;
+    }
 }

@@ -129,7 +129,7 @@ public final class GrafanaJson {
         List<Object> all = new ArrayList<>();
         for (Panel panel : panels) {
             Map<String, Object> json = object("id", lastId + all.size() + 1, "title", panel.title());
-            json.put("description", panel.description());
+            json.put("description", panel.description() + " " + panel.empty().needs);
             json.put("gridPos", layout.place(panel.size()));
             json.put("datasource", DATASOURCE);
             json.put("targets", targets(dashboard, panel));

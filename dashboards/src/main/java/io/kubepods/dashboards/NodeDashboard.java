@@ -35,8 +35,12 @@ final class NodeDashboard {
                     Unit.BYTES,
                     "The kubelet evicts pods when nothing is left. It counts active page cache as used. If the pods use far more than"
                             + " they request, raise their requests, so that fewer are scheduled here.",
-                    line("used by pods", "max(kubepods_slice_memory_usage_bytes{@, slice=\"kubepods\"})"),
-                    line("left until eviction", UNTIL_EVICTION),
+                    line(
+                            "used by pods",
+                            "max(" + Graph.peak("kubepods_slice_memory_usage_bytes{@, slice=\"kubepods\"}") + ")"),
+                    line("left until eviction", """
+        min(min_over_time(kubepods_node_memory_until_eviction_bytes{@}[$__rate_interval])
+          or min_over_time(kubepods_node_memory_available_bytes{@}[$__rate_interval]))"""),
                     request("requests", "kubepods_node_memory_requests_bytes{@}"),
                     limit("node", "kubepods_node_memory_capacity_bytes{@}"))
             .ifEmpty(EmptyText.LEAN);
@@ -103,6 +107,7 @@ final class NodeDashboard {
             "kubepods / Node",
             "One node: the problems of its pods, how full it is, and which pods are evicted first.",
             "now-1h",
+            "1m",
             List.of(Variable.CLUSTER, Variable.NODES.oneOf()),
             List.of(),
             List.of(

@@ -12,6 +12,8 @@ public sealed interface Panel permits Stat, Graph, Table {
 
     Size size();
 
+    EmptyText empty();
+
     /** Its lines or columns, in base units. */
     List<Query> queries();
 

@@ -37,6 +37,7 @@ final class RequestsDashboard {
                     "The total of the selected namespaces. If more is used than requested, nodes may evict pods: raise the requests.",
                     line("used", "sum(namespace:kubepods_memory_working_set_bytes:sum{@})"),
                     request("requests", "sum(namespace:kubepods_memory_request_bytes:sum{@})"))
+            .as(Graph.Shape.TREND)
             .ifEmpty(EmptyText.NONE_RECORDED);
 
     private static final Graph ALL_CPU = Graph.of(
@@ -45,6 +46,7 @@ final class RequestsDashboard {
                     "The total of the selected namespaces. CPU that is requested but not used keeps other pods off the nodes.",
                     line("used", "sum(namespace:kubepods_cpu_usage_seconds:rate5m{@})"),
                     request("requests", "sum(namespace:kubepods_cpu_request_cores:sum{@})"))
+            .as(Graph.Shape.TREND)
             .ifEmpty(EmptyText.NONE_RECORDED);
 
     private static final Table ABOVE_REQUEST = Table.of(
@@ -87,6 +89,7 @@ final class RequestsDashboard {
             "kubepods / Requests and limits",
             "Whether requests fit the use, and whether the kernel's files match the specs.",
             "now-24h",
+            "15m",
             List.of(Variable.CLUSTER, Variable.NAMESPACES),
             List.of(),
             List.of(

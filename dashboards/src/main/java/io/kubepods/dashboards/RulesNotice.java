@@ -19,6 +19,7 @@ final class RulesNotice {
                                 + " says how to compute their history.",
                         "group(%1$s) + group(last_over_time(%1$s[1h] offset $__range))\nor group(%1$s) or vector(0)"
                                 .formatted(RECORDED))
+                .ifEmpty(EmptyText.LEAN)
                 .texts(object(
                         "0", Stat.text("red", "Missing or old. See the description"),
                         "1", Stat.text("orange", "Younger than the time range"),

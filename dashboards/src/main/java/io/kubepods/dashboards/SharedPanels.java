@@ -4,15 +4,13 @@ import static io.kubepods.dashboards.Column.CLUSTER;
 import static io.kubepods.dashboards.Column.CONTAINER;
 import static io.kubepods.dashboards.Column.NAMESPACE;
 import static io.kubepods.dashboards.Column.POD;
+import static io.kubepods.dashboards.Column.SEVERITY;
 import static io.kubepods.dashboards.Column.label;
 import static io.kubepods.dashboards.Column.value;
 import static io.kubepods.dashboards.Graph.line;
 
 /** Panels and columns that several dashboards have. */
 final class SharedPanels {
-    static final String NO_OOM = "No OOM kill was reported.";
-
-    static final Column SEVERITY = label("Severity", "severity", 90);
     static final Column SUSPECTED = label("Suspected", "suspected", 100);
     static final Column PROBLEM = problem("problem");
 
@@ -48,9 +46,9 @@ final class SharedPanels {
     /** A label whose values have a section in PROBLEMS.md. */
     static Column problem(String label) {
         return label("Problem", label, 230)
-                .link(
+                .link(new Link(
                         "The manual",
-                        "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#${__value.raw}");
+                        "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#${__value.raw}"));
     }
 
     /**
@@ -73,6 +71,6 @@ final class SharedPanels {
                                 + moreDescription,
                         line(legend, query.formatted(labels, matchers, wider)))
                 .as(Graph.Shape.BARS)
-                .ifEmpty(NO_OOM);
+                .ifEmpty(EmptyText.NO_OOM);
     }
 }

@@ -11,16 +11,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param field Grafana's settings of the value
  */
-record Stat(String title, String description, Size size, Unit unit, String expression, Map<String, Object> field)
+record Stat(
+        String title,
+        String description,
+        Size size,
+        Unit unit,
+        EmptyText empty,
+        String expression,
+        Map<String, Object> field)
         implements Panel {
     static Stat of(String title, Unit unit, String description, String expression) {
-        return new Stat(title, description, new Size(8, 3), unit, expression, unit.settings())
-                .colors(step("text", null))
-                .ifEmpty(EmptyText.ESSENTIAL);
+        return new Stat(title, description, new Size(8, 3), unit, EmptyText.ESSENTIAL, expression, unit.settings())
+                .colors(step("text", null));
     }
 
     Stat size(int width, int height) {
-        return new Stat(title, description, new Size(width, height), unit, expression, field);
+        return new Stat(title, description, new Size(width, height), unit, empty, expression, field);
     }
 
     Stat warnFrom(double value) {
@@ -31,8 +37,8 @@ record Stat(String title, String description, Size size, Unit unit, String expre
         return colors(step("orange", null), step("text", value));
     }
 
-    Stat ifEmpty(String text) {
-        return with("noValue", text);
+    Stat ifEmpty(EmptyText text) {
+        return new Stat(title, description, size, unit, text, expression, field);
     }
 
     /** Shows a text for each value. */
@@ -57,7 +63,7 @@ record Stat(String title, String description, Size size, Unit unit, String expre
         Map<String, Object> changed = object();
         changed.putAll(field);
         changed.put(setting, value);
-        return new Stat(title, description, size, unit, expression, changed);
+        return new Stat(title, description, size, unit, empty, expression, changed);
     }
 
     @Override
@@ -81,7 +87,7 @@ record Stat(String title, String description, Size size, Unit unit, String expre
         options.put("textMode", "value");
         options.put("text", object("valueSize", 16));
         options.put("reduceOptions", object("calcs", List.of("lastNotNull"), "fields", "", "values", false));
-        Object config = object("defaults", field, "overrides", List.of());
+        Object config = object("defaults", with("noValue", empty.text).field, "overrides", List.of());
         return object("type", "stat", "fieldConfig", config, "options", options);
     }
 }

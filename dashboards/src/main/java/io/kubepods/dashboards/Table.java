@@ -9,10 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * A table. Each column of values has its own query, and the first one decides which rows are shown.
- *
- * @param empty the text if there are no rows
  */
-record Table(String title, String description, Size size, String empty, List<Column> columns, Order order)
+record Table(String title, String description, Size size, EmptyText empty, List<Column> columns, Order order)
         implements Panel {
 
     private static final Size USUAL = new Size(24, 8);
@@ -20,6 +18,8 @@ record Table(String title, String description, Size size, String empty, List<Col
     enum Order {
         HIGHEST_FIRST,
         LOWEST_FIRST,
+        /** Rows with the same first value are sorted by the second, highest first. */
+        LOWEST_FIRST_THEN_HIGHEST,
         BY_FIRST_COLUMN
     }
 
@@ -55,7 +55,7 @@ record Table(String title, String description, Size size, String empty, List<Col
         return new Table(title, description, new Size(width, height), empty, columns, order);
     }
 
-    Table ifEmpty(String text) {
+    Table ifEmpty(EmptyText text) {
         return new Table(title, description, size, text, columns, order);
     }
 
@@ -90,7 +90,7 @@ record Table(String title, String description, Size size, String empty, List<Col
                 .filter(column -> !column.isHidden())
                 .map(column -> GrafanaJson.override("byName", column.title(), column.field()))
                 .toList();
-        Object defaults = object("noValue", empty, "custom", object("align", "left"));
+        Object defaults = object("noValue", empty.text, "custom", object("align", "left"));
         Map<String, Object> json = object("type", "table");
         json.put("fieldConfig", object("defaults", defaults, "overrides", overrides));
         json.put("options", object("showHeader", true, "cellHeight", "sm"));
@@ -112,6 +112,12 @@ record Table(String title, String description, Size size, String empty, List<Col
         columns.stream()
                 .filter(column -> List.of("pod", "workload").contains(column.source()))
                 .forEach(name -> steps.add(sortBy(name, false)));
+        if (order != Order.BY_FIRST_COLUMN && columns.contains(Column.SEVERITY)) {
+            steps.add(sortBy(Column.SEVERITY, false));
+        }
+        if (order == Order.LOWEST_FIRST_THEN_HIGHEST) {
+            steps.add(sortBy(values().get(1), true));
+        }
         steps.add(sortBy(
                 order == Order.BY_FIRST_COLUMN ? columns.get(0) : values().get(0), order == Order.HIGHEST_FIRST));
         List<Map<String, Object>> quantities = columns.stream()

@@ -3,6 +3,7 @@ package io.kubepods.dashboards;
 /**
  * A variable, which users select at the top of a dashboard.
  *
+ * @param label the label whose values it has. A hidden variable may have several, separated by commas
  * @param query Grafana's {@code label_values} or {@code query_result}
  * @param several true if several values can be selected
  * @param all true if there is a choice "All"
@@ -31,14 +32,6 @@ public record Variable(String name, String label, String title, String query, bo
 
     static final Variable PODS =
             new Variable("pod", "pod", "Pod", ofAnyPod("pod", ", workload=~\"$workload\""), true, true);
-
-    /**
-     * A hidden variable whose value All stands for the five pods with the highest score. topk in a graph would read every pod, and choose again at
-     * each step.
-     */
-    static Variable worstPods(String name, String score) {
-        return hidden(name, "pod", "topk(5, max by (pod) (" + score + "))");
-    }
 
     /** Its value All stands for the label's values in the result. Grafana runs the query with each refresh. Without a result, it is an empty pattern. */
     static Variable hidden(String name, String label, String expression) {
@@ -70,9 +63,9 @@ public record Variable(String name, String label, String title, String query, bo
         return query.replaceFirst("^label_values\\((.*), \\w+\\)$|^query_result\\((.*)\\)$", "$1$2");
     }
 
-    /** Finds the value in each line of a {@code query_result}. */
+    /** Finds the values in each line of a {@code query_result}. */
     String regex() {
-        return query.startsWith("query_result") ? "/" + label + "=\"([^\"]+)\"/" : "";
+        return query.startsWith("query_result") ? "/(?:" + label.replace(", ", "|") + ")=\"([^\"]+)\"/g" : "";
     }
 
     Variable oneOf() {

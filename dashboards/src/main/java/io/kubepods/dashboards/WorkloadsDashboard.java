@@ -34,6 +34,7 @@ final class WorkloadsDashboard {
             "kubepods / Recommended resources",
             "Which requests and limits differ from the need. Choose a time range that includes the busiest hours.",
             "now-7d",
+            "1h",
             List.of(Variable.CLUSTER, Variable.NAMESPACES),
             List.of(),
             List.of(

@@ -152,7 +152,7 @@ class DashboardFilesTest {
         assertFalse(GrafanaJson.of(dashboard).contains("\"green\""));
     }
 
-    /** Google's managed Prometheus refuses a pattern for a metric's name, and VictoriaMetrics a query above 16 KiB. A workload has 100 replicas here. */
+    /** Google's managed Prometheus refuses a pattern for a metric's name, and VictoriaMetrics a query above 16 KiB. Here, 100 replicas were replaced once. */
     @ParameterizedTest
     @MethodSource("dashboards")
     void queriesRunOnOtherServers(Dashboard dashboard) {
@@ -163,9 +163,13 @@ class DashboardFilesTest {
                 .anyMatch(variable -> variable.name().equals("namespace") && variable.several());
         String namespaces = "(" + String.join("|", Collections.nCopies(hasSeveral ? 12 : 1, "n".repeat(63))) + ")";
         for (String query : queries) {
-            assertFalse(query.contains("__name__") || NAMELESS.matcher(query).find(), query);
+            assertFalse(
+                    query.contains("__name__")
+                            || NAMELESS.matcher(query.replaceAll("\"[^\"]*\"", ""))
+                                    .find(),
+                    query);
             String sent = query.replace("$namespace", namespaces)
-                    .replace("$pod", "n".repeat(100 * 46))
+                    .replace("$pod", "n".repeat(200 * 38))
                     .replace("$killed", "n".repeat(50 * 64))
                     .replaceAll("\\$(cluster|node)", "n".repeat(45));
             assertTrue(sent.length() <= 16_384, () -> sent.length() + " bytes: " + query);

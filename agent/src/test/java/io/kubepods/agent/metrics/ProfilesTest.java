@@ -50,6 +50,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 class ProfilesTest {
+    private static final Set<String> REQUESTS =
+            Set.of("kubepods_container_cpu_request_cores", "kubepods_container_memory_request_bytes");
     private static final Pattern SELECTOR =
             Pattern.compile("(?<![\\w:])((?:kubepods|jvm|netty|process|system)_\\w+)(\\{[^}]*}|)");
     private static final Pattern MATCHER = Pattern.compile("(\\w+)(=~?|![=~])\"([^\"]*)\"");
@@ -113,22 +115,23 @@ class ProfilesTest {
                 .path("panels")
                 .forEach(panel -> queries.addAll(panel.path("targets").findValuesAsString("expr")));
         assertTrue(queries.toString().contains("throttle_ratio"));
-        assertEquals(Set.of(), missing("essential", queries.toString()));
+        assertEquals(name.equals("pod") ? REQUESTS : Set.of(), missing("essential", queries.toString()));
     }
 
     @Test
-    void anEmptyPanelNamesTheProfileThatItNeeds() {
+    void aPanelNamesTheProfileThatItNeeds() {
         for (Dashboard dashboard : Dashboard.all()) {
             for (JsonNode panel :
                     new ObjectMapper().readTree(GrafanaJson.of(dashboard)).findParents("targets")) {
                 String queries = panel.findValuesAsString("expr").toString();
-                String text = panel.at("/fieldConfig/defaults/noValue").asString();
+                String text = panel.path("description").asString();
                 if (!queries.contains("ALERTS") && !missing("verdicts", queries).isEmpty()) {
                     String profile = text.replaceFirst(".*Needs the profile (\\w+).*", "$1");
-                    assertEquals(
-                            Set.of(),
-                            missing(profile, queries),
-                            panel.path("title").asString());
+                    Set<String> missing = missing(profile, queries);
+                    if (text.contains("essential has no requests")) {
+                        missing.removeAll(REQUESTS);
+                    }
+                    assertEquals(Set.of(), missing, panel.path("title").asString());
                     assertFalse(queries.matches("(?s).*or (vector|0 \\* count).*"), queries);
                 }
             }

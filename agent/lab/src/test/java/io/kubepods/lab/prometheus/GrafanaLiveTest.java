@@ -1,7 +1,6 @@
 package io.kubepods.lab.prometheus;
 
 import static io.kubepods.lab.prometheus.RecordedDemo.BEGIN;
-import static io.kubepods.lab.prometheus.RecordedDemo.END;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -55,10 +54,12 @@ class GrafanaLiveTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int WIDTH = 1_600;
     private static final int LAPTOP = 1_400;
+    private static final int SMALL_LAPTOP = 1_280;
 
     private static final String LEAKING = "checkout-59d7c8f6b4-r6wpl";
 
     private static final String AUTH = "auth-7c6b5d8f94-h7wxm";
+    private static final long END = BEGIN + 30 * 60;
     private static final long FIRST_SCRAPE = BEGIN + 11 * 60;
     private static final Pattern CHANGE = Pattern.compile("((?:limits|requests)\\.\\w+) to (\\d+(m|Mi))");
 
@@ -86,7 +87,7 @@ class GrafanaLiveTest {
         run("node", "build.js", site.toString());
         prometheus = new RunningPrometheus(directory, "{}", RemoteWrite.FLAG, "--web.user-assets=" + site);
         prometheus.await("1", "vector(1)");
-        last = RecordedDemo.write(directory.resolve("demo"), prometheus);
+        last = RecordedDemo.write(directory.resolve("demo"), prometheus, END);
         browser = new Browser(directory.resolve("profile"));
         browser.open(prometheus.url() + "/user/page.html");
     }
@@ -111,7 +112,11 @@ class GrafanaLiveTest {
         List<String> faults = new ArrayList<>();
         for (Dashboard dashboard : Dashboard.all()) {
             String uid = dashboard.uid();
-            Seen first = drawOnLaptop(json(uid), view(END, "web", "suggest-5d8c7b9f46-q4tzn"));
+            ObjectNode pictured = json(uid);
+            if (uid.equals("kubepods-cluster")) {
+                pictured.withObject("/templating/list/2").remove("allValue"); // selects the view's namespace
+            }
+            Seen first = drawOnLaptop(pictured, view(END, "web", "suggest-5d8c7b9f46-q4tzn"));
             picture(first, uid, LAPTOP);
             faults.addAll(first.faults);
             assertFalse(first.has("No data"), first::toString);
@@ -143,48 +148,31 @@ class GrafanaLiveTest {
                 "ALERTS",
                 "busy-0",
                 1,
-                Map.of("alertname", "KubepodsThrottleRatioHigh", "alertstate", "firing", "severity", "warning"));
+                Map.of(
+                        "alertname",
+                        "KubepodsThrottleRatioHigh",
+                        "alertstate",
+                        "firing",
+                        "severity",
+                        "warning",
+                        "container",
+                        "main"));
+        Sample ofWorkload = sample(
+                "ALERTS",
+                "",
+                1,
+                Map.of("alertname", "KubepodsOom", "alertstate", "firing", "workload", "api", "setting", "limits.cpu"));
+        Sample cores = sample(
+                "kubepods_alert_recommended_cores", "api-0", 1, Map.of("workload", "api", "setting", "limits.cpu"));
         RecordedDemo.writeScrape(List.of(muted), time, prometheus);
-        RecordedDemo.writeScrape(List.of(muted, plain), time + 60, prometheus);
+        RecordedDemo.writeScrape(List.of(muted, plain, ofWorkload, cores), time + 60, prometheus);
         for (String uid : List.of("kubepods-cluster", "kubepods-pod")) {
             draw(json(uid), view(time, "shop", ".*")).assertHas("does not run our alerting rules");
-            Seen seen = draw(json(uid), view(time + 60, "shop", ".*"));
+            Seen seen = draw(json(uid), view(time + 60, "shop", ".*"), SMALL_LAPTOP);
+            assertFalse(seen.faults.toString().contains("Open alerts"), seen.faults::toString);
             seen.assertHas("warning | KubepodsThrottleRatioHigh");
             assertFalse(seen.has("muted"), seen::toString);
         }
-    }
-
-    @Test
-    void ofAHundredPodsWithBurstsFiveGetALine() throws Exception {
-        long begin = END + 11_000;
-        RemoteWrite scrapes = new RemoteWrite(15);
-        for (int pod = 0; pod < 100; pod++) {
-            for (int step = 0; step <= 60; step++) {
-                scrapes.add(
-                        Map.of(
-                                "__name__",
-                                "kubepods_container_cpu_throttle_ratio",
-                                "namespace",
-                                "shop",
-                                "pod",
-                                "p" + pod),
-                        begin + 15L * step,
-                        step == 1 + pod % 50 ? pod / 100.0 : 0);
-            }
-        }
-        scrapes.send(prometheus.url(), begin + 915);
-        Seen seen = drawOnLaptop(json("kubepods-cluster"), view(begin + 900, "", ""));
-        assertEquals(
-                IntStream.range(95, 100)
-                        .mapToObj(pod -> "Throttle ratio: shop/p" + pod)
-                        .toList(),
-                seen.firstScreen.stream()
-                        .filter(line -> line.startsWith("Throttle ratio"))
-                        .toList());
-        seen.assertHas("Delay: None reported");
-        assertEquals(
-                "$__all",
-                open(json("kubepods-cluster"), "").at("/values/throttled_pods").asString());
     }
 
     @Test
@@ -207,8 +195,8 @@ class GrafanaLiveTest {
             scrapes.add(Map.of("__name__", "up", "instance", "n" + isUp), time, isUp);
         }
         scrapes.send(prometheus.url(), time + 15);
-        draw(json("kubepods-pod"), view(time, "shop", "p0")).assertHas("Agent of its node: Agent down");
-        draw(json("kubepods-pod"), view(time, "shop", "p1")).assertHas("Agent of its node: Up");
+        draw(json("kubepods-pod"), view(time, "shop", "p0")).assertHas("p0 | n0 | down");
+        draw(json("kubepods-pod"), view(time, "shop", "p1")).assertHas("p1 | n1 | up");
     }
 
     @Test
@@ -272,6 +260,14 @@ class GrafanaLiveTest {
         ObjectNode without = json("kubepods-cluster");
         without.withObject("/templating/list/0").remove("current");
         assertEquals("first-by-name", open(without, "").at("/values/datasource").asString());
+    }
+
+    @Test
+    void aHiddenVariableStandsForAllItsValues() throws Exception {
+        JsonNode values = open(json("kubepods-cluster"), "").path("values");
+        for (String name : List.of("throttled_now", "throttled_peak", "killed")) {
+            assertEquals("$__all", values.path(name).asString());
+        }
     }
 
     /** The node's dashboard takes one node, and the pod's one namespace. Grafana would keep a value "All" from the address. */
@@ -414,9 +410,7 @@ class GrafanaLiveTest {
         if (!Files.exists(documented)) {
             return;
         }
-        // The culprit's limit depends on the order in which the file system lists the cgroups.
-        String text = String.join("\n", seen.firstScreen).replaceAll("(indexer.*)1\\d00m", "$11…00m");
-        GoldenFile.check(documented.resolveSibling(name + ".txt"), text + "\n");
+        GoldenFile.check(documented.resolveSibling(name + ".txt"), String.join("\n", seen.firstScreen) + "\n");
         if (GoldenFile.UPDATE) {
             ImageIO.write(withPalette(ImageIO.read(picture.toFile())), "png", documented.toFile());
         }

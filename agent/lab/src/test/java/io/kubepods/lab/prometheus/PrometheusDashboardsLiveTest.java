@@ -117,7 +117,7 @@ class PrometheusDashboardsLiveTest {
                             "query?time=" + time + "&query=",
                             filledIn(dashboard.expand(variable.expression()), variables))
                     .at("/data/result")
-                    .findValuesAsString(variable.label());
+                    .findValuesAsString(variable.label().replaceFirst(".*, ", ""));
             assertEquals(variable.name().equals("cluster"), values.isEmpty(), () -> "choices of " + variable);
             variables.put(variable.name(), variable.all() ? ".*" : String.join("|", new TreeSet<>(values)));
         }

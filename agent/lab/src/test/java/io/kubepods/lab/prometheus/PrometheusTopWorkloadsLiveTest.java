@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The panels and the manual's queries that rank the workloads of a week. */
+/** The panel and the manual's queries that rank the workloads of a week. */
 class PrometheusTopWorkloadsLiveTest {
     /**
      * A day stands for the week, because promtool loads only 10,000 samples. The worker is always at its own limit, and seldom at its pod's.
@@ -47,10 +47,7 @@ class PrometheusTopWorkloadsLiveTest {
                 .toList()) {
             test.append(expect("round(100 * (" + query + "))", sample("worker", 100) + ", " + sample("api", 25)));
         }
-        for (String query : Stream.of(panel("Workloads with the most OOM kills"), inManual("ooms_total"))
-                .toList()) {
-            test.append(expect(query, sample("api", 5) + ", " + sample("db", 6)));
-        }
+        test.append(expect(inManual("ooms_total"), sample("api", 5) + ", " + sample("db", 6)));
         Path file = Files.writeString(directory.resolve("test.yaml"), test);
         Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
     }

@@ -30,10 +30,9 @@ import java.util.function.LongPredicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** Gives a Prometheus the first quarter of an hour of the demo, in simulated time: scrapes of the profile lean, recorded series and ALERTS. */
+/** Gives a Prometheus the first minutes of the demo, in simulated time: scrapes of the profile lean, recorded series and ALERTS. */
 final class RecordedDemo {
     static final long BEGIN = Instant.parse("2026-01-01T03:07:30Z").getEpochSecond();
-    static final long END = BEGIN + 15 * 60;
 
     private static final int SCRAPE_SECONDS = 15;
     private static final Map<String, String> TARGET = Map.of("job", "kubepods-exporter", "instance", "node-1");
@@ -43,29 +42,29 @@ final class RecordedDemo {
 
     private RecordedDemo() {}
 
-    static Last write(Path directory, RunningPrometheus prometheus) throws IOException, InterruptedException {
-        Last last = writeScrapes(directory, prometheus, SCRAPE_SECONDS, 0);
-        recordRules(prometheus);
+    static Last write(Path directory, RunningPrometheus prometheus, long end) throws IOException, InterruptedException {
+        Last last = writeScrapes(directory, prometheus, end, SCRAPE_SECONDS, 0);
+        recordRules(prometheus, end);
         return last;
     }
 
     /** @param offset the seconds after each multiple of the interval at which Prometheus scrapes */
-    static Last writeScrapes(Path directory, RunningPrometheus prometheus, int interval, int offset)
+    static Last writeScrapes(Path directory, RunningPrometheus prometheus, long end, int interval, int offset)
             throws IOException, InterruptedException {
         RemoteWrite scrapes = new RemoteWrite(interval);
-        Last last = simulate(directory, scrapes, second -> second % interval == offset);
-        scrapes.send(prometheus.url(), END + interval);
+        Last last = simulate(directory, scrapes, end, second -> second % interval == offset);
+        scrapes.send(prometheus.url(), end + interval);
         return last;
     }
 
-    static void recordRules(RunningPrometheus prometheus) throws IOException, InterruptedException {
+    static void recordRules(RunningPrometheus prometheus, long end) throws IOException, InterruptedException {
         for (JsonNode alert : Rules.all(Rules.WORKLOADS)) {
             if (!alert.has("for")) {
                 alert.asObject()
                         .put("record", "ALERTS")
                         .put("expr", "(" + alert.path("expr").asString() + ") >= bool 0");
                 alert.withObject("labels").put("alertstate", "firing").set("alertname", alert.path("alert"));
-                record(alert, SCRAPE_SECONDS, prometheus);
+                record(alert, SCRAPE_SECONDS, end, prometheus);
             }
         }
         for (JsonNode group : new YAMLMapper().readTree(Rules.FILE).path("groups")) {
@@ -73,7 +72,7 @@ final class RecordedDemo {
                     .toSeconds();
             for (JsonNode rule : group.path("rules")) {
                 if (rule.has("record")) {
-                    record(rule, interval, prometheus);
+                    record(rule, interval, end, prometheus);
                 }
             }
         }
@@ -87,7 +86,8 @@ final class RecordedDemo {
         scrape.send(prometheus.url(), second + SCRAPE_SECONDS);
     }
 
-    private static Last simulate(Path directory, RemoteWrite scrapes, LongPredicate isScraped) throws IOException {
+    private static Last simulate(Path directory, RemoteWrite scrapes, long end, LongPredicate isScraped)
+            throws IOException {
         MetricSettings settings = new MetricSettings(Map.of(), Profile.of("lean", List.of()), Set.of());
         Families<Status> status = new Families<>();
         status.add("kubepods_agent_dropped_total", "list")
@@ -105,7 +105,7 @@ final class RecordedDemo {
                 ofNode.collect(scrape);
                 own.collect(scrape);
             };
-            for (; now.get() <= END; now.incrementAndGet()) {
+            for (; now.get() <= end; now.incrementAndGet()) {
                 own.measure(node::tick);
                 if (isScraped.test(now.get())) {
                     samples = ServedCounters.read(all, Format.TEXT);
@@ -129,10 +129,10 @@ final class RecordedDemo {
     }
 
     /** The last evaluation is at the end. A rule sees the series of the rules before it in the file. */
-    private static void record(JsonNode rule, long interval, RunningPrometheus prometheus)
+    private static void record(JsonNode rule, long interval, long end, RunningPrometheus prometheus)
             throws IOException, InterruptedException {
-        long start = BEGIN + (END - BEGIN) % interval;
-        String range = "query_range?step=" + interval + "&start=" + start + "&end=" + END;
+        long start = BEGIN + (end - BEGIN) % interval;
+        String range = "query_range?step=" + interval + "&start=" + start + "&end=" + end;
         RemoteWrite results = new RemoteWrite(interval);
         for (JsonNode series :
                 RecordedWeek.query(prometheus, range, rule.path("expr").asString())) {
@@ -145,6 +145,6 @@ final class RecordedDemo {
                 results.add(labels, sample.path(0).asLong(), value);
             }
         }
-        results.send(prometheus.url(), END);
+        results.send(prometheus.url(), end);
     }
 }
