@@ -9,37 +9,26 @@ import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.RunningJar;
 import io.kubepods.lab.alerts.RunningAlertmanager;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLConnection;
-import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
-/** A real VictoriaMetrics scrapes both pages of a node with 250 pods. Needs {@code victoria-metrics} on the PATH. */
+/** A real VictoriaMetrics scrapes both pages of a node with 250 pods. */
 class VictoriaMetricsLiveTest {
     private static final int PODS = 250;
 
     @TempDir
     private Path directory;
-
-    private int port;
 
     @ParameterizedTest
     @CsvSource({"lean,", "full,-promscrape.maxScrapeSize=64MiB"})
@@ -49,45 +38,46 @@ class VictoriaMetricsLiveTest {
                         Stream.concat(Stream.of(node.flags()), Stream.of("--metrics.profile=" + profile))
                                 .toArray(String[]::new))) {
             assertEquals(flag != null, jar.get("/metrics/cadvisor").length() > 16 << 20, "exceeds the default limit");
-            Process server = start(jar, flag == null ? "" : flag);
-            try {
+            try (RunningVictoriaMetrics server = start(jar, flag == null ? "" : flag)) {
                 for (String metric : new String[] {
                     "kubepods_container_memory_working_set_bytes", "container_memory_working_set_bytes"
                 }) {
-                    await(server, "count(" + metric + "{namespace=\"shop\",container!=\"\"})", 3 * PODS);
+                    server.await("count(" + metric + "{namespace=\"shop\",container!=\"\"})", 3 * PODS);
                 }
                 for (JsonNode rule : Rules.all()) {
                     assertEquals(
                             "success",
-                            query(rule.get("expr").asString()).path("status").asString());
+                            server.query(rule.get("expr").asString())
+                                    .path("status")
+                                    .asString());
                 }
                 assertThatAFirstOomCountsOnce(server);
-            } finally {
-                server.destroyForcibly().waitFor();
             }
         }
     }
 
     /** Both series are new. One has an OOM that is too old for the alert. */
-    private void assertThatAFirstOomCountsOnce(Process server) throws IOException {
+    private void assertThatAFirstOomCountsOnce(RunningVictoriaMetrics server) throws IOException {
         long now = System.currentTimeMillis();
         String sample = "kubepods_container_oom_last_timestamp_seconds{pod=\"%s\",cause=\"container_limit\"} %d %d\n";
-        store(sample.formatted("new", now / 1_000 - 70, now - 60_000)
-                + sample.formatted("old", now / 1_000 - 7_200, now - 60_000));
-        await(server, "count(last_over_time(kubepods_container_oom_last_timestamp_seconds{pod=~'new|old'}[15m]))", 2);
-        JsonNode firing = query(Rules.expanded("KubepodsOom")).at("/data/result");
+        store(
+                server,
+                sample.formatted("new", now / 1_000 - 70, now - 60_000)
+                        + sample.formatted("old", now / 1_000 - 7_200, now - 60_000));
+        server.await("count(last_over_time(kubepods_container_oom_last_timestamp_seconds{pod=~'new|old'}[15m]))", 2);
+        JsonNode firing = server.query(Rules.expanded("KubepodsOom")).at("/data/result");
         assertEquals(List.of("new"), firing.findValuesAsString("pod"));
         assertEquals("1", firing.at("/0/value/1").asString());
     }
 
     @Test
     void vmalertHandlesAnInfiniteValueAndMissingLabels() throws Exception {
-        Process server = start("");
         Process ruler = null;
-        try (RunningAlertmanager alertmanager =
-                new RunningAlertmanager(directory, RunningAlertmanager.STACK, "0s", "1s", "4h")) {
-            await(server, "vector(1)", 1);
-            store("""
+        try (RunningVictoriaMetrics server = new RunningVictoriaMetrics(directory, "");
+                RunningAlertmanager alertmanager =
+                        new RunningAlertmanager(directory, RunningAlertmanager.STACK, "0s", "1s", "4h")) {
+            server.await("vector(1)", 1);
+            store(server, """
         kubepods_alert{alert="oom",cause="inner_limit",%1$s} 1 %2$d
         kubepods_alert_recommended_cores{alert="throttled",setting="limits.cpu",limit="6",%1$s} +Inf %2$d
         kubepods_alert{alert="pod_down",%1$s} 1 %2$d
@@ -97,8 +87,8 @@ class VictoriaMetricsLiveTest {
         """.formatted(
                             "namespace=\"shop\",workload_kind=\"Deployment\",workload=\"web\",container=\"main\"",
                             System.currentTimeMillis() - 60_000));
-            await(server, "count(last_over_time({alert!=''}[5m]))", 6);
-            ruler = alertmanager.startVmalert(directory, Rules.WORKLOADS, "http://127.0.0.1:" + port, 1);
+            server.await("count(last_over_time({alert!=''}[5m]))", 6);
+            ruler = alertmanager.startVmalert(directory, Rules.WORKLOADS, server.url(), 1);
             Map<String, String> missing = new HashMap<>(Map.of(
                     "KubepodsOom",
                     "at a memory limit (inner_limit). Run:",
@@ -122,60 +112,26 @@ class VictoriaMetricsLiveTest {
                 }
             }
         } finally {
-            Stream.of(server, ruler)
-                    .filter(Objects::nonNull)
+            Stream.ofNullable(ruler)
                     .forEach(each -> each.destroyForcibly().onExit().join());
         }
     }
 
-    private void store(String samples) throws IOException {
-        URLConnection post = URI.create("http://127.0.0.1:" + port + "/api/v1/import/prometheus")
-                .toURL()
-                .openConnection();
+    private static void store(RunningVictoriaMetrics server, String samples) throws IOException {
+        URLConnection post =
+                URI.create(server.url() + "/api/v1/import/prometheus").toURL().openConnection();
         post.setDoOutput(true);
         post.getOutputStream().write(samples.getBytes(UTF_8));
         post.getInputStream().close();
     }
 
-    private Process start(RunningJar jar, String flag) throws IOException {
+    private RunningVictoriaMetrics start(RunningJar jar, String flag) throws IOException {
         Files.writeString(directory.resolve("scrape.yml"), """
                 global: {scrape_interval: 5s}
                 scrape_configs:
                 - {job_name: kubepods-exporter, honor_labels: true, static_configs: [{targets: ["127.0.0.1:%1$d"]}]}
                 - {job_name: kubelet, honor_labels: true, metrics_path: /metrics/cadvisor, static_configs: [{targets: ["127.0.0.1:%1$d"]}]}
                 """.formatted(jar.port()));
-        return start("-promscrape.config=scrape.yml " + flag);
-    }
-
-    private Process start(String flag) throws IOException {
-        // It does not log the port that it gets for 0.
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        String command = "victoria-metrics -storageDataPath=data -search.latencyOffset=1s -search.disableCache"
-                + " -loggerLevel=WARN -httpListenAddr=127.0.0.1:" + port + " " + flag;
-        return new ProcessBuilder(command.strip().split(" ", -1))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile())
-                .start();
-    }
-
-    private void await(Process server, String expression, int expected) throws IOException {
-        while (query(expression).at("/data/result/0/value/1").asInt(0) != expected) {
-            String log = Files.readString(directory.resolve("log"));
-            assertTrue(server.isAlive() && !log.contains("maxScrapeSize") && !Thread.interrupted(), log);
-            LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
-        }
-    }
-
-    private JsonNode query(String expression) throws IOException {
-        URI uri =
-                URI.create("http://127.0.0.1:" + port + "/api/v1/query?query=" + URLEncoder.encode(expression, UTF_8));
-        try (InputStream body = uri.toURL().openStream()) {
-            return new ObjectMapper().readTree(body);
-        } catch (ConnectException e) {
-            return new ObjectMapper().missingNode(); // still starting
-        }
+        return new RunningVictoriaMetrics(directory, "-promscrape.config=scrape.yml " + flag);
     }
 }

@@ -1,0 +1,391 @@
+package io.kubepods.lab.prometheus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.kubepods.lab.prometheus.OpenedDashboard.Series;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongToDoubleFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The first screens must answer the questions of a person on call, in four time ranges, on Prometheus and on VictoriaMetrics. Each test writes a
+ * history, and asks its question of the generated files. An age is in seconds before now.
+ */
+class PrometheusOnCallLiveTest {
+    /** Late in each of Grafana's steps, so that rounding the end of a range down loses much. */
+    private static final long NOW = Instant.parse("2026-01-08T03:59:50Z").getEpochSecond();
+
+    private static final long MINUTE = 60;
+    private static final long HOUR = 60 * MINUTE;
+    private static final long DAY = 24 * HOUR;
+    private static final long ALWAYS = 7 * DAY + HOUR;
+    private static final int SCRAPE_SECONDS = 30;
+
+    private static final String RATIO = "container_cpu_throttle_ratio";
+    private static final String DELAY = "container_cpu_throttle_delay_seconds";
+    private static final String WORKING_SET = "container_memory_working_set_bytes";
+    private static final String PEAK = "container_memory_working_set_max_bytes";
+    private static final String LIMIT = "container_memory_limit_bytes";
+
+    private static final Pod API = new Pod("shop", "api", 0);
+
+    private final Map<Integer, RemoteWrite> byInterval = new HashMap<>();
+    private RunningPrometheus prometheus;
+    private RunningVictoriaMetrics victoriaMetrics;
+
+    /** A replica with one container, on a node of its own. */
+    private record Pod(String namespace, String workload, String name, String node) {
+        /** A Deployment's pod. Numbers from 100 on belong to its next version. */
+        Pod(String namespace, String workload, int number) {
+            this(namespace, workload, "%s-7c6b5d8f9%d-x%04d".formatted(workload, number / 100, number), "n" + number);
+        }
+
+        /** @param more names and values in turn */
+        Map<String, String> series(String metric, String... more) {
+            Map<String, String> labels = new HashMap<>(Map.of("namespace", namespace, "pod", name, "instance", node));
+            labels.putAll(Map.of("__name__", "kubepods_" + metric, "job", "agent"));
+            labels.putAll(metric.startsWith("pod_") ? Map.of() : Map.of("container", "main"));
+            labels.putAll(metric.matches("pod_info|ooms_total") ? Map.of("workload", workload) : Map.of());
+            for (int i = 0; i < more.length; i += 2) {
+                labels.put(more[i], more[i + 1]);
+            }
+            return labels;
+        }
+    }
+
+    private record View(String url, long range) {
+        OpenedDashboard cluster() throws Exception {
+            return new OpenedDashboard(url, "kubepods-cluster", range, NOW, Map.of());
+        }
+
+        /** Follows the link of an alert. */
+        OpenedDashboard workloadOf(Pod pod) throws Exception {
+            Map<String, String> chosen = Map.of("namespace", pod.namespace, "workload", pod.workload);
+            return new OpenedDashboard(url, "kubepods-pod", range, NOW, chosen);
+        }
+    }
+
+    private interface Question {
+        void ask(View view) throws Exception;
+    }
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        // Prometheus refuses samples that are older than half a block.
+        prometheus = new RunningPrometheus(
+                directory,
+                "{}",
+                RemoteWrite.FLAG,
+                "--storage.tsdb.min-block-duration=30d",
+                "--storage.tsdb.max-block-duration=30d");
+        victoriaMetrics =
+                new RunningVictoriaMetrics(Files.createDirectory(directory.resolve("vm")), "-retentionPeriod=100y");
+        prometheus.await("1", "vector(1)");
+        victoriaMetrics.await("vector(1)", 1);
+    }
+
+    @AfterEach
+    void stop() {
+        prometheus.close();
+        if (victoriaMetrics != null) {
+            victoriaMetrics.close();
+        }
+    }
+
+    @TestFactory
+    List<DynamicTest> whatIsThrottledMostNow() throws Exception {
+        for (int i = 0; i < 5; i++) {
+            write(new Pod("shop", "steady" + i, 0).series(RATIO), ALWAYS, 0, age -> 0.3);
+        }
+        write(API.series(RATIO), ALWAYS, 0, age -> age < 45 * MINUTE ? 1 : 0);
+        return ask(view -> assertWorstNow(API, 1, view.cluster().panel("Throttle ratio")));
+    }
+
+    @TestFactory
+    List<DynamicTest> whatIsNearestToItsMemoryLimitNow() throws Exception {
+        for (int i = 0; i < 5; i++) {
+            writeMemory(new Pod("shop", "ended" + i, 0), DAY, 2 * HOUR, age -> 99);
+        }
+        writeMemory(API, DAY, 0, age -> 97);
+        return ask(view -> assertWorstNow(API, 0.97, view.cluster().panel("Working set")));
+    }
+
+    @TestFactory
+    List<DynamicTest> whatIsDelayedMostNow() throws Exception {
+        for (int i = 0; i < 8; i++) {
+            write(new Pod("shop", "slow" + i, 0).series(DELAY), HOUR, 0, age -> 0.5);
+        }
+        write(API.series(DELAY), HOUR, 0, age -> 2);
+        write(API.series("container_cpu_contention_delay_seconds"), HOUR, 0, age -> 0.15);
+        return ask(view -> assertWorstNow(API, 2, view.cluster().panel("Delay")));
+    }
+
+    @TestFactory
+    List<DynamicTest> wasThereASpike() throws Exception {
+        Map<Pod, Long> spikes = new HashMap<>();
+        for (long end : new long[] {7 * MINUTE, 127 * MINUTE, 14 * HOUR + 670, 3 * DAY + 1_000, 6 * DAY + 250}) {
+            Pod pod = new Pod("shop", "spiky" + spikes.size(), 0);
+            spikes.put(pod, end);
+            LongToDoubleFunction percent = age -> age >= end && age < end + 2 * MINUTE ? 90 : 5;
+            write(pod.series("pod_info"), ALWAYS, 0, age -> 1);
+            write(pod.series(RATIO), ALWAYS, 0, age -> percent.applyAsDouble(age) / 100);
+            write(pod.series(DELAY), ALWAYS, 0, age -> percent.applyAsDouble(age) / 100);
+            writeMemory(pod, ALWAYS, 0, percent);
+            write(new Pod("shop", "steady" + spikes.size(), 0).series(RATIO), ALWAYS, 0, age -> 0.3);
+        }
+        return ask(view -> {
+            Set<Pod> inRange = spikes.keySet().stream()
+                    .filter(pod -> spikes.getOrDefault(pod, 0L) < view.range)
+                    .collect(Collectors.toSet());
+            OpenedDashboard cluster = view.cluster();
+            for (String graph : List.of("Throttle ratio", "Delay", "Working set")) {
+                assertEquals(
+                        inRange.stream().map(Pod::name).collect(Collectors.toSet()),
+                        cluster.panel(graph).stream()
+                                .filter(line -> line.max() == 0.9)
+                                .map(line -> line.label("pod"))
+                                .collect(Collectors.toSet()),
+                        graph);
+            }
+            for (Pod pod : inRange) {
+                OpenedDashboard own = view.workloadOf(pod);
+                assertEquals(Map.of("main", 0.9), byName(own.panel("Throttle ratio"), Series::max));
+                assertEquals(Map.of("main by its limit", 0.9), byName(own.panel("Delay"), Series::max));
+                assertEquals(90, byName(own.panel("Working set"), Series::max).get("main"));
+            }
+        });
+    }
+
+    @TestFactory
+    List<DynamicTest> whatElseIsWrong() throws Exception {
+        for (int i = 0; i < 30; i++) {
+            write(new Pod("shop", "crowd", i).series(RATIO), HOUR, 0, age -> 0.9);
+            write(new Pod("shop", "db", "db-" + i, "n" + i).series(RATIO), HOUR, 0, age -> 0.8);
+        }
+        write(API.series(RATIO), HOUR, 0, age -> 0.6);
+        return ask(view -> assertEquals(
+                Set.of(0.9, 0.8, 0.6),
+                view.cluster().panel("Throttle ratio").stream()
+                        .map(Series::last)
+                        .collect(Collectors.toSet())));
+    }
+
+    @TestFactory
+    List<DynamicTest> canITellTheLinesApart() throws Exception {
+        for (int i = 1; i <= 30; i++) {
+            double ratio = i / 100.0;
+            write(new Pod("team" + i, "postgres", "postgres-0", "n" + i).series(RATIO), HOUR, 0, age -> ratio);
+        }
+        return ask(view -> {
+            Map<String, Double> lines = byName(view.cluster().panel("Throttle ratio"), Series::last);
+            assertTrue(lines.size() <= 8 && lines.containsValue(0.3), lines::toString);
+        });
+    }
+
+    /** Three kills come between two scrapes. Each series has another scrape interval. */
+    @TestFactory
+    List<DynamicTest> whoWasKilledAndHowOften() throws Exception {
+        long[] kills = {6 * DAY, 2 * DAY, 9 * HOUR, 2 * HOUR, 610, 608, 606, 200};
+        LongToDoubleFunction count =
+                age -> (double) LongStream.of(kills).filter(kill -> kill >= age).count();
+        writeEach(15, API.series("ooms_total"), ALWAYS, 0, count);
+        writeEach(60, new Pod("shop", "", "unnamed", "n0").series("ooms_total"), ALWAYS, 0, count);
+        // This series appears at 0 with its first kill.
+        write(new Pod("shop", "new", 0).series("ooms_total"), 400, 0, age -> age < 330 ? 1 : 0);
+        write(new Pod("shop", "healthy", 0).series("ooms_total"), ALWAYS, 0, age -> 0);
+        return ask(view -> {
+            double inRange = (double)
+                    LongStream.of(kills).filter(kill -> kill < view.range).count();
+            assertEquals(
+                    Map.of("api", inRange, "", inRange, "new", 1.0),
+                    view.cluster().panel("OOM kills").stream()
+                            .collect(Collectors.toMap(bars -> bars.label("workload"), Series::sum)));
+        });
+    }
+
+    /** The memory rose between two scrapes, three minutes ago. */
+    @TestFactory
+    List<DynamicTest> whyWasItJustKilled() throws Exception {
+        long kill = 3 * MINUTE;
+        write(API.series("pod_info"), DAY, 0, age -> 1);
+        writeMemory(API, DAY, 0, age -> 30);
+        write(API.series(PEAK), DAY, 0, age -> age <= kill && age > kill - MINUTE ? 100 : 30);
+        write(API.series("ooms_total", "cause", "container_limit"), DAY, 0, age -> age <= kill ? 1 : 0);
+        return ask(view -> {
+            OpenedDashboard pod = view.workloadOf(API);
+            assertEquals(Map.of("main: container_limit", 1.0), byName(pod.panel("OOM kills"), Series::sum));
+            assertEquals(
+                    Map.of("main", 30.0, "main peak", 100.0, "main limit", 100.0),
+                    byName(pod.panel("Working set"), Series::max));
+        });
+    }
+
+    /** The agent of node n1 is down, and n2 was removed. */
+    @TestFactory
+    List<DynamicTest> whichReplicaAndOnWhichNode() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            Pod pod = new Pod("shop", "api", i);
+            long end = i * 5 * MINUTE;
+            double percent = 30 * (i + 1);
+            write(pod.series("pod_info"), HOUR, end, age -> 1);
+            write(pod.series(RATIO), HOUR, end, age -> percent / 1_000);
+            write(pod.series(PEAK), HOUR, end, age -> percent);
+            write(pod.series(LIMIT), HOUR, end, age -> 100);
+            Map<String, String> up = Map.of("__name__", "up", "job", "agent", "instance", pod.node);
+            write(up, HOUR, i == 2 ? end : 0, age -> age >= end ? 1 : 0);
+        }
+        return ask(view -> assertEquals(
+                List.of(
+                        "api-7c6b5d8f90-x0000 on n0: Agent 1.0, Memory 0.3, Throttled 0.03",
+                        "api-7c6b5d8f90-x0001 on n1: Agent 0.0, Memory 0.6, Throttled 0.06",
+                        "api-7c6b5d8f90-x0002 on n2: Agent 2.0, Memory 0.9, Throttled 0.09"),
+                rows(view.workloadOf(API).panel("Replicas"), "pod", "on", "instance")));
+    }
+
+    @TestFactory
+    List<DynamicTest> howNearAreRequestAndLimit() throws Exception {
+        write(API.series("pod_info"), HOUR, 0, age -> 1);
+        writeMemory(API, HOUR, 0, age -> 70);
+        write(API.series("container_memory_request_bytes", "init", "false"), HOUR, 0, age -> 50);
+        write(API.series("container_memory_request_bytes", "init", "true", "container", "setup"), HOUR, 0, age -> 900);
+        write(API.series("container_cpu_usage_seconds_total"), HOUR, 0, age -> 0.3 * (HOUR - age));
+        write(API.series("container_cpu_request_cores", "init", "false"), HOUR, 0, age -> 0.1);
+        write(API.series("container_cpu_limit_cores"), HOUR, 0, age -> 0.5);
+        return ask(view -> {
+            OpenedDashboard pod = view.workloadOf(API);
+            assertEquals(
+                    Map.of("main", 70.0, "main request", 50.0, "main limit", 100.0),
+                    byName(pod.panel("Working set"), Series::last));
+            assertEquals(
+                    Map.of("main", 300.0, "main request", 100.0, "main limit", 500.0),
+                    byName(pod.panel("CPU"), Series::last));
+        });
+    }
+
+    /** One problem has just become critical, one is over, and one has another severity in each replica. */
+    @TestFactory
+    List<DynamicTest> isTheProblemOver() throws Exception {
+        Pod second = new Pod("shop", "api", 1);
+        write(API.series("pod_info"), HOUR, 0, age -> 1);
+        write(second.series("pod_info"), HOUR, 0, age -> 1);
+        writeProblem(API, "oom_killed", "warning", HOUR, 2 * MINUTE);
+        writeProblem(API, "oom_killed", "critical", 2 * MINUTE, 0);
+        writeProblem(API, "throttled", "warning", HOUR, 2 * MINUTE);
+        writeProblem(API, "probe_failed", "warning", HOUR, 0);
+        writeProblem(second, "probe_failed", "critical", HOUR, 0);
+        return ask(view -> assertEquals(
+                List.of(
+                        "oom_killed is critical: Reported now 1.0",
+                        "probe_failed is critical: Reported now 1.0",
+                        "probe_failed is warning: Reported now 1.0",
+                        "throttled is warning: Reported now 0.0"),
+                rows(view.workloadOf(API).panel("Problems"), "problem", "is", "severity")));
+    }
+
+    /** The variable pod has 200 names, and VictoriaMetrics limits the length of a query. */
+    @TestFactory
+    List<DynamicTest> whichAlertsHaveAHundredReplicasAfterARollout() throws Exception {
+        Pod any = new Pod("shop", "checkout-frontend", 0);
+        for (int i = 0; i < 200; i++) {
+            Pod pod = new Pod("shop", any.workload, i);
+            write(pod.series("pod_info"), i < 100 ? HOUR : 10 * MINUTE, i < 100 ? 10 * MINUTE : 0, age -> 1);
+        }
+        for (String workload : List.of(any.workload, "other")) {
+            Map<String, String> alert = new HashMap<>(Map.of("namespace", "shop", "workload", workload));
+            alert.putAll(Map.of("__name__", "ALERTS", "alertname", "KubepodsOom", "alertstate", "firing"));
+            write(alert, HOUR, 0, age -> 1);
+        }
+        return ask(view -> assertEquals(
+                List.of("KubepodsOom of checkout-frontend: Rows 1.0"),
+                rows(
+                        view.workloadOf(any).panel("").stream()
+                                .filter(series -> series.labels().has("alertname"))
+                                .toList(),
+                        "alertname",
+                        "of",
+                        "workload")));
+    }
+
+    private List<DynamicTest> ask(Question question) throws Exception {
+        Map<String, String> stores = Map.of("Prometheus", prometheus.url(), "VictoriaMetrics", victoriaMetrics.url());
+        List<DynamicTest> tests = new ArrayList<>();
+        for (var store : stores.entrySet()) {
+            for (RemoteWrite scrapes : byInterval.values()) {
+                scrapes.send(store.getValue(), NOW);
+            }
+            for (String range : List.of("15m", "3h", "24h", "7d")) {
+                View view = new View(store.getValue(), ShippedQueries.seconds(range));
+                tests.add(dynamicTest(store.getKey() + ", " + range, () -> question.ask(view)));
+            }
+        }
+        victoriaMetrics.flush();
+        return tests;
+    }
+
+    private static void assertWorstNow(Pod pod, double value, List<Series> lines) {
+        assertEquals(
+                pod.name + " " + value,
+                lines.stream()
+                        .max(Comparator.comparingDouble(Series::last))
+                        .map(line -> line.label("pod") + " " + line.last())
+                        .orElse("no line"));
+    }
+
+    /** Fails if two lines have the same legend. */
+    private static Map<String, Double> byName(List<Series> lines, ToDoubleFunction<Series> value) {
+        return lines.stream().collect(Collectors.toMap(Series::name, value::applyAsDouble));
+    }
+
+    /** Joins the cells that have the same two labels. */
+    private static List<String> rows(List<Series> cells, String first, String word, String second) {
+        Map<String, String> rows = cells.stream()
+                .collect(Collectors.groupingBy(
+                        cell -> String.join(" ", cell.label(first), word, cell.label(second)),
+                        Collectors.mapping(cell -> cell.name() + " " + cell.last(), Collectors.joining(", "))));
+        return rows.entrySet().stream()
+                .map(row -> row.getKey() + ": " + row.getValue())
+                .sorted()
+                .toList();
+    }
+
+    private void writeProblem(Pod pod, String problem, String severity, long fromAge, long toAge) {
+        write(pod.series("container_problem", "problem", problem, "severity", severity), fromAge, toAge, age -> 1);
+    }
+
+    private void writeMemory(Pod pod, long fromAge, long toAge, LongToDoubleFunction percent) {
+        write(pod.series(WORKING_SET), fromAge, toAge, percent);
+        write(pod.series(LIMIT), fromAge, toAge, age -> 100);
+    }
+
+    private void write(Map<String, String> series, long fromAge, long toAge, LongToDoubleFunction byAge) {
+        writeEach(SCRAPE_SECONDS, series, fromAge, toAge, byAge);
+    }
+
+    /** No scrape is at the very second of a step, which would put it into two of a query's ranges. */
+    private void writeEach(
+            int interval, Map<String, String> series, long fromAge, long toAge, LongToDoubleFunction byAge) {
+        RemoteWrite scrapes = byInterval.computeIfAbsent(interval, RemoteWrite::new);
+        for (long age = fromAge - 1; age > toAge; age--) {
+            if (age % interval == 7) {
+                scrapes.add(series, NOW - age, byAge.applyAsDouble(age));
+            }
+        }
+    }
+}
