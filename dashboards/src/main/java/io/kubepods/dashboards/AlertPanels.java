@@ -20,17 +20,18 @@ final class AlertPanels {
     private static final Column ALERT = label("Alert", "alertname", 245);
     private static final Column SETTING = label("Set", "setting", 135).growingFrom(135);
 
+    /** Grafana shares the width equally, and then widens columns to their minimum. Different minimums would push the last column out. */
     static final Table OF_CLUSTER = table(
             IN_NAMESPACE,
             SEVERITY,
             ALERT,
             CLUSTER,
             NAMESPACE.growingFrom(100),
-            WORKLOAD.growingFrom(130),
+            WORKLOAD.growingFrom(100),
             POD.growingFrom(100),
             NODE.growingFrom(100),
-            CONTAINER.growingFrom(90),
-            SETTING);
+            CONTAINER.growingFrom(100),
+            SETTING.growingFrom(100));
 
     /**
      * The workloads of the selected pods. A pod that lived only briefly has no kubepods_pod_info. As part of the table's query, this would be too

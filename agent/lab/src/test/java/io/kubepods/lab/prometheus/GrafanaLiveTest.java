@@ -162,10 +162,11 @@ class GrafanaLiveTest {
                 "",
                 1,
                 Map.of("alertname", "KubepodsOom", "alertstate", "firing", "workload", "api", "setting", "limits.cpu"));
-        Sample cores = sample(
-                "kubepods_alert_recommended_cores", "api-0", 1, Map.of("workload", "api", "setting", "limits.cpu"));
+        Map<String, String> fix = Map.of("workload", "api", "setting", "limits.cpu");
+        Sample cores = sample("kubepods_alert_recommended_cores", "api-0", 1, fix);
+        Sample bytes = sample("kubepods_alert_recommended_bytes", "api-0", 1, fix);
         RecordedDemo.writeScrape(List.of(muted), time, prometheus);
-        RecordedDemo.writeScrape(List.of(muted, plain, ofWorkload, cores), time + 60, prometheus);
+        RecordedDemo.writeScrape(List.of(muted, plain, ofWorkload, cores, bytes), time + 60, prometheus);
         for (String uid : List.of("kubepods-cluster", "kubepods-pod")) {
             draw(json(uid), view(time, "shop", ".*")).assertHas("does not run our alerting rules");
             Seen seen = draw(json(uid), view(time + 60, "shop", ".*"), SMALL_LAPTOP);

@@ -242,7 +242,7 @@ class PrometheusOnCallLiveTest {
     List<DynamicTest> whichReplicaAndOnWhichNode() throws Exception {
         for (int i = 0; i < 3; i++) {
             Pod pod = new Pod("shop", "api", i);
-            long end = i * 5 * MINUTE;
+            long end = 5 * MINUTE * i;
             double percent = 30 * (i + 1);
             write(pod.series("pod_info"), HOUR, end, age -> 1);
             write(pod.series(RATIO), HOUR, end, age -> percent / 1_000);
