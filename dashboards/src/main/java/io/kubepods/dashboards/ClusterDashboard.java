@@ -39,19 +39,7 @@ final class ClusterDashboard {
                     POD_NAME,
                     "kubepods_container_memory_working_set_bytes{@}\n/ kubepods_container_memory_limit_bytes{@}"));
 
-    /** The graph names it four times, so more workloads could exceed the 16 KiB that VictoriaMetrics allows. */
-    private static final Variable KILLED = Variable.hidden(
-            "killed", "workload", "topk(50, sum by (workload) (increase(kubepods_ooms_total{@}[$__range])) > 0)");
-
-    /** The empty alternative is for kills without a workload. */
-    private static final String OF_KILLED = "workload=~\"$killed|\"";
-
-    private static final Graph OOM_KILLS = SharedPanels.oomBars(
-                    "namespace, workload",
-                    "{{workload}} in {{namespace}}",
-                    "@, " + OF_KILLED,
-                    OF_KILLED,
-                    "The hidden variable killed chooses the 50 workloads with the most kills, so that the graph need not read all counters that are 0.")
+    private static final Graph OOM_KILLS = SharedPanels.oomBars("namespace, workload", "{{workload}} in {{namespace}}")
             .ranking(Link.toWorkload("__field.labels.namespace", "__field.labels.workload"));
 
     /** With a step of five minutes, a CronJob could always run between two samples. */
@@ -101,7 +89,7 @@ final class ClusterDashboard {
                     FULL.peak(),
                     DELAYED.now(),
                     DELAYED.peak(),
-                    KILLED),
+                    SharedPanels.KILLED),
             List.of(),
             List.of(
                     THROTTLED.graph().size(12, 7),

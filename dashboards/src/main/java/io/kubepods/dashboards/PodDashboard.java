@@ -66,12 +66,7 @@ final class PodDashboard {
                             highest(peak("kubepods_container_cpu_contention_delay_seconds{@}"))))
             .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
 
-    private static final Graph OOM_KILLS = SharedPanels.oomBars(
-            "container, cause",
-            "{{container}}: {{cause}}",
-            "@",
-            "cluster=~\"$cluster\", namespace=~\"$namespace\"",
-            "The cause says which limit was hit.");
+    private static final Graph OOM_KILLS = SharedPanels.oomBars("container, cause", "{{container}}: {{cause}}");
 
     /** Without "> 0", VictoriaMetrics 1.79 also shows a severity that has just ended. */
     private static final Table PROBLEMS = Table.of(
@@ -176,7 +171,8 @@ final class PodDashboard {
                     Variable.NAMESPACES.oneOf(),
                     Variable.WORKLOADS,
                     Variable.PODS,
-                    AlertPanels.OWNERS),
+                    AlertPanels.OWNERS,
+                    SharedPanels.KILLED),
             List.of(
                     new Dashboard.Mark(
                             "Start", "blue", "{{pod}}/{{container}}", "kubepods_container_start_time_seconds{@}"),

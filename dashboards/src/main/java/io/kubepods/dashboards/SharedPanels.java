@@ -14,6 +14,10 @@ final class SharedPanels {
     static final Column SUSPECTED = label("Suspected", "suspected", 100);
     static final Column PROBLEM = problem("problem");
 
+    /** The graph names it four times, so more workloads could exceed the 16 KiB that VictoriaMetrics allows. */
+    static final Variable KILLED = Variable.hidden(
+            "killed", "workload", "topk(50, sum by (workload) (increase(kubepods_ooms_total{@}[$__range])) > 0)");
+
     static final Table PROBLEMS = Table.ofLabels(
                     "Problems",
                     "The current warnings and critical problems, even those without an alert. Click one to read what it means.",
@@ -52,24 +56,21 @@ final class SharedPanels {
     }
 
     /**
-     * Bars of increase() would lose the kills between two bars. The part after "or" is for a series that is new, or was reset.
-     *
-     * @param matchers select the series
-     * @param wider select at least the same series, and keep the query short
+     * Needs {@link #KILLED}. Bars of increase() would lose the kills between two bars. The part after "or" is for a series that is new, or was
+     * reset. The empty alternative of the pattern is for kills without a workload.
      */
-    static Graph oomBars(String labels, String legend, String matchers, String wider, String moreDescription) {
+    static Graph oomBars(String labels, String legend) {
         String query = """
-        sum by (%1$s) (
-          last_over_time(kubepods_ooms_total{%2$s}[$__interval])
-            - last_over_time(kubepods_ooms_total{%3$s}[1h] offset $__interval) >= 0
-          or last_over_time(kubepods_ooms_total{%2$s}[$__interval])
-            - min_over_time(kubepods_ooms_total{%3$s}[$__interval])) > 0""";
+        sum by (%s) (
+          last_over_time(kubepods_ooms_total{@, workload=~"$killed|"}[$__interval])
+            - last_over_time(kubepods_ooms_total{workload=~"$killed|"}[1h] offset $__interval) >= 0
+          or last_over_time(kubepods_ooms_total{@, workload=~"$killed|"}[$__interval])
+            - min_over_time(kubepods_ooms_total{workload=~"$killed|"}[$__interval])) > 0""";
         return Graph.of(
                         "OOM kills",
                         Unit.COUNT,
-                        "Processes that were killed together count once. A first kill can appear about 70 s late. "
-                                + moreDescription,
-                        line(legend, query.formatted(labels, matchers, wider)))
+                        "Processes that were killed together count once. A first kill can appear about 70 s late. The hidden variable killed chooses the 50 workloads with the most kills, so that the graph need not read all counters that are 0.",
+                        line(legend, query.formatted(labels)))
                 .as(Graph.Shape.BARS)
                 .ifEmpty(EmptyText.NO_OOM);
     }

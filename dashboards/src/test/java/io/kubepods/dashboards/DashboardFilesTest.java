@@ -170,7 +170,7 @@ class DashboardFilesTest {
                     query);
             String sent = query.replace("$namespace", namespaces)
                     .replace("$pod", "n".repeat(200 * 38))
-                    .replace("$killed", "n".repeat(50 * 64))
+                    .replace("$killed", "n".repeat((hasSeveral ? 50 : 1) * 64))
                     .replaceAll("\\$(cluster|node)", "n".repeat(45));
             assertTrue(sent.length() <= 16_384, () -> sent.length() + " bytes: " + query);
         }
