@@ -19,7 +19,7 @@ groups:
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsOomLoop
     expr: last_over_time(kubepods_alert{alert="oom_loop", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -36,7 +36,7 @@ groups:
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeOomVictim
     expr: last_over_time(kubepods_alert{alert="node_oom_victim", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -47,7 +47,7 @@ groups:
         It was within its own limits ({{ $labels.cause }}), so a higher limit does not help. Raise requests.memory to what the pods use.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsPodEvicted
     expr: last_over_time(kubepods_alert{alert="evicted", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -60,7 +60,7 @@ groups:
         {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsPodDown
     expr: last_over_time(kubepods_alert{alert="pod_down", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -77,7 +77,7 @@ groups:
         {{- if match "requests.cpu" (print $labels.setting $labels.also) }} If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsRestartsWhileThrottled
     expr: last_over_time(kubepods_alert{alert="restarts_while_throttled", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -93,7 +93,7 @@ groups:
         {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsThrottledTooLong
     expr: last_over_time(kubepods_alert{alert="throttled", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -111,7 +111,7 @@ groups:
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsCpuContention
     expr: last_over_time(kubepods_alert{alert="cpu_contention", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -126,7 +126,7 @@ groups:
         If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsReclaiming
     expr: last_over_time(kubepods_alert{alert="reclaiming", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -143,7 +143,7 @@ groups:
         If it reads more data than the node can cache, no limit may be enough. Then add the annotation kubepods-exporter/accept: reclaiming to the pod template.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsMemoryGrows
     expr: last_over_time(kubepods_alert{alert="memory_grows", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -160,7 +160,7 @@ groups:
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsMemoryNearLimit
     expr: last_over_time(kubepods_alert{alert="memory_near_limit", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -176,7 +176,7 @@ groups:
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsProblem
     expr: last_over_time(kubepods_alert{alert="problem", exported_namespace=""<<NAMESPACES>>}[5m])
@@ -192,7 +192,7 @@ groups:
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}&var-pod={{ urlquery $labels.pod }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeOom
     expr: last_over_time(kubepods_alert{alert="node_oom"}[5m])
@@ -205,7 +205,7 @@ groups:
         Raise the pods' requests.memory to what they use.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
-      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeNearEviction
     expr: last_over_time(kubepods_alert{alert="node_near_eviction"}[5m])
@@ -216,7 +216,7 @@ groups:
         Less than 3 % of the node's memory is left before it does.
         Run: kubectl kubepods top -A --node {{ or $labels.node $labels.instance }} --sort-by eviction
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeneareviction
-      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsOomInUnknownPod
     expr: last_over_time(kubepods_alert{alert="oom_in_unknown_pod"}[5m])
@@ -227,7 +227,7 @@ groups:
         The pod ended before the agent could read it, or the API server does not know it.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
-      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsAgentImpaired
     expr: last_over_time(kubepods_alert{alert="agent_impaired"}[5m])
@@ -315,7 +315,7 @@ groups:
         {{- else }} Add nodes, or run fewer pods. If the node has CPU left to request, a higher requests.cpu may also help a waiting pod.{{ end }}
         Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
-      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeMemoryStall
     expr: last_over_time(kubepods_alert{alert="node_memory_stall", exported_namespace=""}[5m])
@@ -331,4 +331,4 @@ groups:
         {{- else }} The node is full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
         Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall
-      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'

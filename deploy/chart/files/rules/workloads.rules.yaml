@@ -32,7 +32,7 @@ groups:
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsOomLoop
     expr: |
@@ -56,7 +56,7 @@ groups:
         {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsPodEvicted
     expr: |
@@ -75,7 +75,7 @@ groups:
         {{- if eq $labels.workload "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert="evicted", cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels "cluster") $labels.namespace $labels.workload (index $labels "container") (index $labels "limit") | query }} One of the pods is {{ .Labels.pod }}.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsPodDown
     expr: |
@@ -100,7 +100,7 @@ groups:
         {{- if match "requests.cpu" (print $labels.setting $labels.also) }} If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsRestartsWhileThrottled
     expr: |
@@ -123,7 +123,7 @@ groups:
         {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsThrottledTooLong
     expr: |
@@ -148,7 +148,7 @@ groups:
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsCpuContention
     expr: |
@@ -169,7 +169,7 @@ groups:
         If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsReclaiming
     expr: |
@@ -193,7 +193,7 @@ groups:
         If it reads more data than the node can cache, no limit may be enough. Then add the annotation kubepods-exporter/accept: reclaiming to the pod template.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsMemoryGrows
     expr: |
@@ -217,7 +217,7 @@ groups:
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsMemoryNearLimit
     expr: |
@@ -240,7 +240,7 @@ groups:
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsProblem
     expr: |
@@ -263,7 +263,7 @@ groups:
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
-      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeOom
     expr: last_over_time(kubepods_alert{alert="node_oom"}[5m])
@@ -277,7 +277,7 @@ groups:
         Raise the pods' requests.memory to what they use.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
-      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeNearEviction
     expr: last_over_time(kubepods_alert{alert="node_near_eviction"}[5m])
@@ -288,7 +288,7 @@ groups:
         Less than 3 % of the node's memory is left before it does.
         Run: kubectl kubepods top -A --node {{ or $labels.node $labels.instance }} --sort-by eviction
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeneareviction
-      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsOomInUnknownPod
     expr: last_over_time(kubepods_alert{alert="oom_in_unknown_pod"}[5m])
@@ -299,7 +299,7 @@ groups:
         The pod ended before the agent could read it, or the API server does not know it.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
-      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsAgentImpaired
     expr: last_over_time(kubepods_alert{alert="agent_impaired"}[5m])
@@ -395,7 +395,7 @@ groups:
         {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
-      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeMemoryStall
     expr: |
@@ -420,4 +420,4 @@ groups:
         {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall
-      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}&from=now-24h&to=now'
+      dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'

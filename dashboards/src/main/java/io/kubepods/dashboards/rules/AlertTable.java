@@ -80,7 +80,7 @@ final class AlertTable {
     /** Links to the alert's checklist if it has one, and otherwise to its problem. */
     private Rule ofPod(Alert alert, String queryByWorkload) {
         Rule rule = new Rule(alert.ruleName(), byWorkload ? queryByWorkload : series(is(alert) + OF_POD, SHORT))
-                .dashboard((byWorkload ? DashboardLinks.WORKLOAD : DashboardLinks.POD) + DashboardLinks.LAST_DAY);
+                .dashboard((byWorkload ? DashboardLinks.WORKLOAD : DashboardLinks.POD) + DashboardLinks.TIME_RANGE);
         boolean joinsProblems = byWorkload && alert == Alert.POD_DOWN;
         return WITH_CHECKLIST.contains(alert) || joinsProblems
                 ? rule
@@ -293,7 +293,7 @@ final class AlertTable {
             command = "{{ if $labels.workload }}" + explain + "\n{{- else }}" + command + "{{ end }}";
         }
         return new Rule(alert.ruleName(), query)
-                .dashboard(DashboardLinks.CULPRIT_OR_NODE + DashboardLinks.LAST_DAY)
+                .dashboard(DashboardLinks.CULPRIT_OR_NODE + DashboardLinks.TIME_RANGE)
                 .summary(
                         "{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the "
                                 + name + " of " + node + ".")

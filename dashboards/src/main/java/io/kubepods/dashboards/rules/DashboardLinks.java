@@ -18,8 +18,13 @@ final class DashboardLinks {
     static final String CULPRIT_OR_NODE = "{{ if $labels.workload }}" + WORKLOAD + "{{ else }}" + NODE + "{{ end }}";
     static final String AGENTS = "/d/kubepods-agent{{ with $labels.cluster }}?var-cluster={{ urlquery . }}{{ end }}";
 
-    /** A message may be read the next morning. */
-    static final String LAST_DAY = "&from=now-24h&to=now";
+    /**
+     * Begins two hours before the message, which may be read the next morning. An end in the future would empty the table of alerts. In Grafana's
+     * alerting, query returns nothing.
+     */
+    static final String TIME_RANGE =
+            "{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}"
+                    + "{{ else }}&from=now-24h{{ end }}&to=now";
 
     private DashboardLinks() {}
 }

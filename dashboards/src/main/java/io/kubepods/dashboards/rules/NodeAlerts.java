@@ -15,7 +15,7 @@ final class NodeAlerts {
 
     private static Rule ofNode(Alert alert) {
         return new Rule(alert.ruleName(), series(is(alert), SHORT))
-                .dashboard(DashboardLinks.NODE + DashboardLinks.LAST_DAY);
+                .dashboard(DashboardLinks.NODE + DashboardLinks.TIME_RANGE);
     }
 
     private static String victims() {

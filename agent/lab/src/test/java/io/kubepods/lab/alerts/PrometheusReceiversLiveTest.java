@@ -78,6 +78,10 @@ class PrometheusReceiversLiveTest {
         }
     }
 
+    private static String withoutTime(JsonNode text) {
+        return text.asString("").replaceAll("from=\\d{13}&", "from=MILLIS&");
+    }
+
     @ParameterizedTest(name = "route {index}")
     @MethodSource("routes")
     void eachMessageLinksToItsDashboard(String route) throws Exception {
@@ -95,10 +99,10 @@ class PrometheusReceiversLiveTest {
                 assertTrue(workload.find(), message::toString);
                 String link = GRAFANA
                         + workload.group().replaceFirst("(.*)/", "/d/kubepods-pod?var-namespace=$1&var-workload=")
-                        + "&from=now-24h&to=now";
-                String text = message.at("/attachments/0/text").asString("");
+                        + "&from=MILLIS&to=now";
+                String text = withoutTime(message.at("/attachments/0/text"));
                 if (title.isEmpty()) {
-                    assertEquals(link, message.at("/links/0/href").asString());
+                    assertEquals(link, withoutTime(message.at("/links/0/href")));
                     missing.remove("pager");
                 } else if (text.contains("|Runbook>")) {
                     assertTrue(text.contains("\n<" + link + "|Dashboard> <"), text);

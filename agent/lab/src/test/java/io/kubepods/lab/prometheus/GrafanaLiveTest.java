@@ -18,6 +18,8 @@ import java.awt.image.IndexColorModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -211,9 +213,13 @@ class GrafanaLiveTest {
     @Test
     void eachLinkOfAnAlertLeadsToItsFix(@TempDir Path directory) throws Exception {
         Set<String> compared = new TreeSet<>();
+        Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         for (JsonNode alert : FiringDemo.alerts(directory, Rules.withDashboards(""))) {
             String[] link = alert.at("/annotations/dashboard_url").asString().split("\\?", -1);
-            assertTrue(link[1].endsWith("&from=now-24h&to=now"), link[1]);
+            Instant evaluated = Instant.ofEpochMilli(
+                            Long.parseLong(link[1].replaceFirst(".*&from=(\\d+)&to=now$", "$1")))
+                    .plus(2, ChronoUnit.HOURS);
+            assertFalse(evaluated.isBefore(start) || evaluated.isAfter(Instant.now()), link[1]);
             ObjectNode dashboard = json(link[0].substring("/d/".length()));
             JsonNode values = open(dashboard, link[1]).path("values");
             String namespace = values.path("namespace").asString();
