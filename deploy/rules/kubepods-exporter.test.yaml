@@ -1452,7 +1452,8 @@ tests:
   interval: 1m
   input_series:
   - {series: 'kubepods_container_problem{namespace="shop", pod="search-0", container="api", problem="throttled_in_bursts", severity="warning"}', values: '1x20'}
-  - {series: 'kubepods_container_cpu_throttle_delay_seconds{namespace="shop", pod="search-0", container="api"}', values: '1.213x20'}
+  - {series: 'kubepods_container_cpu_throttle_delay_seconds{namespace="shop", pod="search-0", container="api"}', values: '1.213x12 25x7'}
+  - {series: 'kubepods_alert{namespace="shop", pod="search-0", container="api", alert="throttled"}', values: '_x9 1.213x3 0x7'}
   - {series: 'kubepods_container_cpu_recommended_limit_cores{namespace="shop", pod="search-0", container="api"}', values: '2x20'}
   alert_rule_test:
   - {alertname: KubepodsThrottledTooLong, eval_time: 14m, exp_alerts: []}

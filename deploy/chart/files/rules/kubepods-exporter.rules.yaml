@@ -615,6 +615,7 @@ groups:
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_throttled
 
+  # The delay is the value of the agent's alert. During an overload, the gauge of the delay has only an upper bound.
   - alert: KubepodsThrottledTooLong
     expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsThrottledTooLong"})
     for: 15m
@@ -625,7 +626,7 @@ groups:
         It is throttled for too long at a time.
         {{- $pod := printf "cluster=%q,instance=%q,namespace=%q,pod=%q" (index $labels "cluster") $labels.instance $labels.namespace $labels.pod }}
         {{- $slow := printf `and on (container) kubepods_container_problem{%s,problem=~".*throttled.*",severity!="info"}` $pod }}
-        {{- $delay := printf `round(max by (container) (max_over_time(kubepods_container_cpu_throttle_delay_seconds{%s}[10m])), 0.05) >= 0.1 %s` $pod $slow }}
+        {{- $delay := printf `round(max by (container) (max_over_time(kubepods_alert{%s,alert="throttled"}[10m])), 0.05) >= 0.1 %s` $pod $slow }}
         {{- $shared := printf `max(kubepods_pod_cpu_recommended_limit_cores{%s})` $pod }}
         {{- $advice := printf `max by (container) (kubepods_container_cpu_recommended_limit_cores{%s}) %s unless on () %s` $pod $slow $shared }}
         {{- range $delay | query | sortByLabel "container" }} Container {{ label "container" . }} is delayed by up to about {{ value . | humanizeDuration }}.{{ end }}

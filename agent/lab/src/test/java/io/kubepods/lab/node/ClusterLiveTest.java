@@ -94,7 +94,7 @@ class ClusterLiveTest {
                 .sorted()
                 .toList();
         assertEquals(List.of("KubepodsThrottled spinner", "KubepodsThrottledTooLong bursts"), throttled);
-        assertTrue(lab.text("delayed").contains("Container main is delayed by up to about"), lab.text("delayed"));
+        assertTrue(lab.text("delayed").contains("It is throttled for too long at a time."), lab.text("delayed"));
     }
 
     @Test
