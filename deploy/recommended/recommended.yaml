@@ -324,19 +324,24 @@ spec:
             cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index
             $labels "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} One of the pods is {{ .Labels.pod }}.{{
-            end }}{{ end }} {{- if $labels.option }} Set {{ $labels.option }}. {{- else
-            if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and
-            {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit
-            }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{
-            with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-            {{- if match "^spec" (index $labels "setting") }} The command shows whether
-            more limits must rise.{{ end }} {{- else if $labels.no_room }} The node is
-            too small for a higher memory limit. Use larger nodes, or let the program
-            use less.{{ end }} {{- if $labels.leak }} Its memory was still growing, so
-            look for a leak if it is killed again.{{ end }} Run: kubectl kubepods {{ if
-            eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind
-            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
-            }} -n {{ $labels.namespace }} --since 1d'
+            end }}{{ end }} {{- range printf `topk(1, last_over_time(kubepods_alert_memory_part_bytes{cluster=%q,
+            namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels
+            "cluster") $labels.namespace $labels.workload (index $labels "container")
+            (index $labels "limit") | query }} {{ if eq .Labels.part "shmem" }}Tmpfs or
+            shared memory held {{ .Value | humanize1024 }}B{{ else }}{{ with .Labels.processes
+            }}At least {{ . }} other{{ else }}Other{{ end }} processes held most of the
+            memory{{ end }}.{{ end }} {{- if $labels.leak }} Its memory was still growing.{{
+            end }} {{- if $labels.option }} Set {{ $labels.option }}. {{- else if gt $value
+            0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end
+            }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit }}, and {{
+            . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option
+            }} With the new limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index
+            $labels "setting") }} The command shows whether more limits must rise.{{ end
+            }} {{- else if $labels.no_room }} The node is too small for a higher memory
+            limit. Use larger nodes, or let the program use less.{{ end }} Run: kubectl
+            kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print
+            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
@@ -360,19 +365,24 @@ spec:
         annotations:
           description: 'It was killed at least three times at {{ if match "^spec" (index
             $labels "setting") }}the pod''s{{ else }}a{{ end }} memory limit{{ with $labels.limit
-            }} of {{ . }}{{ end }} ({{ $labels.cause }}). {{- if $labels.option }} Set
-            {{ $labels.option }}. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
-            }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
-            }}Mi {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }}
-            if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new
-            limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index $labels "setting")
-            }} The command shows whether more limits must rise.{{ end }} {{- else if $labels.no_room
-            }} The node is too small for a higher memory limit. Use larger nodes, or let
-            the program use less.{{ end }} {{- if $labels.leak }} Its memory was still
-            growing, so look for a leak if it is killed again.{{ end }} Run: kubectl kubepods
-            {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind
-            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
-            }} -n {{ $labels.namespace }} --since 1d'
+            }} of {{ . }}{{ end }} ({{ $labels.cause }}). {{- range printf `topk(1, last_over_time(kubepods_alert_memory_part_bytes{cluster=%q,
+            namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels
+            "cluster") $labels.namespace $labels.workload (index $labels "container")
+            (index $labels "limit") | query }} {{ if eq .Labels.part "shmem" }}Tmpfs or
+            shared memory held {{ .Value | humanize1024 }}B{{ else }}{{ with .Labels.processes
+            }}At least {{ . }} other{{ else }}Other{{ end }} processes held most of the
+            memory{{ end }}.{{ end }} {{- if $labels.leak }} Its memory was still growing.{{
+            end }} {{- if $labels.option }} Set {{ $labels.option }}. {{- else if gt $value
+            0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end
+            }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit }}, and {{
+            . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option
+            }} With the new limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index
+            $labels "setting") }} The command shows whether more limits must rise.{{ end
+            }} {{- else if $labels.no_room }} The node is too small for a higher memory
+            limit. Use larger nodes, or let the program use less.{{ end }} Run: kubectl
+            kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print
+            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
@@ -393,8 +403,8 @@ spec:
           description: '{{ if eq $labels.resource "ephemeral-storage" }}It exceeded a
             storage limit, or the node was short of disk space. {{- else if eq $labels.resource
             "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{
-            end }} {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }} {{-
-            if eq $labels.workload "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert="evicted",
+            end }} {{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{
+            end }} {{- if eq $labels.workload "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert="evicted",
             cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index
             $labels "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} One of the pods is {{ .Labels.pod }}.{{
@@ -417,21 +427,20 @@ spec:
           severity: warning
       - alert: KubepodsPodDown
         annotations:
-          description: '{{ with $labels.cause }}Its status showed {{ . }}. {{ end }}Other
-            replicas may still work. {{- if eq $labels.setting "requests.cpu" }} It waited
-            for CPUs that other work used, which probably made a probe fail. {{- else
-            if eq $labels.setting "limits.cpu" }} It was throttled, which may be the cause.{{
-            end }} {{- if $labels.option }} Set {{ $labels.option }}. {{- else if gt $value
-            1e9 }} The node cannot spare more CPU, so add replicas instead of raising
-            the limit. {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with
-            $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}{{ if match
-            "memory" $labels.setting }}Mi{{ else }}m{{ end }}. {{- else if $labels.request
-            }} Raise {{ $labels.setting }}.{{ end }} {{- if match "requests.cpu" (print
-            $labels.setting $labels.also) }} If an autoscaler scales it by CPU utilization,
-            lower that target too, or you get fewer replicas.{{ end }} Run: kubectl kubepods
-            {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind
-            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
-            }} -n {{ $labels.namespace }} --since 1d'
+          description: '{{ with $labels.cause }}Its status showed {{ . }}. {{ end }}At
+            least one pod is affected. {{- if eq $labels.setting "requests.cpu" }} It
+            waited for CPUs that other work used. {{- else if eq $labels.setting "limits.cpu"
+            }} It was throttled.{{ end }} {{- if $labels.option }} Set {{ $labels.option
+            }}. {{- else if gt $value 1e9 }} The node cannot spare more CPU, so add replicas
+            instead of raising the limit. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
+            }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
+            }}{{ if match "memory" $labels.setting }}Mi{{ else }}m{{ end }}. {{- else
+            if $labels.request }} Raise {{ $labels.setting }}.{{ end }} {{- if match "requests.cpu"
+            (print $labels.setting $labels.also) }} If an autoscaler scales it by CPU
+            utilization, lower that target too, or you get fewer replicas.{{ end }} Run:
+            kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain
+            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
@@ -449,23 +458,21 @@ spec:
           severity: warning
       - alert: KubepodsRestartsWhileThrottled
         annotations:
-          description: 'It was terminated at least twice, probably because {{ if match
-            "^spec" (index $labels "setting") }}the pod''s{{ else }}a{{ end }} CPU limit{{
-            with $labels.limit }} of {{ . }}{{ end }} makes a probe fail. {{- if $labels.option
-            }} Set {{ $labels.option }}. {{- else if gt $value 1e9 }} The node cannot
-            spare more CPU, so add replicas instead of raising the limit. {{- else if
-            gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{
-            . }}{{ end }} to {{ printf "%.0f" $value }}m.{{ with $labels.also_option }}
-            With the new limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index
-            $labels "setting") }} The command shows whether more limits must rise.{{ end
-            }} {{- if match "requests" (print $labels.also) }} The new request reserves
-            that much CPU. If an autoscaler scales it by CPU utilization, lower that target
-            too, or you get fewer replicas.{{ end }}{{ end }} {{- if $labels.exec_probe
-            }} Its exec probe also uses this limit, so it may be enough to make the probe
-            cheaper or rarer.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
-            "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
-            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
-            }} --since 1d'
+          description: 'It was terminated at least twice while {{ if match "^spec" (index
+            $labels "setting") }}the pod''s{{ else }}a{{ end }} CPU limit{{ with $labels.limit
+            }} of {{ . }}{{ end }} throttled it. {{- if $labels.option }} Set {{ $labels.option
+            }}. {{- else if gt $value 1e9 }} The node cannot spare more CPU, so add replicas
+            instead of raising the limit. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
+            }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
+            }}m.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{
+            end }} {{- if match "^spec" (index $labels "setting") }} The command shows
+            whether more limits must rise.{{ end }} {{- if match "requests" (print $labels.also)
+            }} The new request reserves that much CPU. If an autoscaler scales it by CPU
+            utilization, lower that target too, or you get fewer replicas.{{ end }}{{
+            end }} Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else
+            }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since
+            1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
@@ -498,12 +505,10 @@ spec:
             whether more limits must rise.{{ end }} {{- if match "requests" (print $labels.also)
             }} The new request reserves that much CPU. If an autoscaler scales it by CPU
             utilization, lower that target too, or you get fewer replicas.{{ end }}{{
-            end }} {{- if $labels.exec_probe }} Its exec probe also uses this limit, so
-            it may be enough to make the probe cheaper or rarer.{{ end }} If no client
-            waits, the runbook says how to accept the delay. Run: kubectl kubepods {{
-            if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
-            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
-            }} -n {{ $labels.namespace }}'
+            end }} If no client waits, the runbook says how to accept the delay. Run:
+            kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain
+            {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
           summary: A CPU limit keeps delaying the work of {{ if eq $labels.workload "*"
             }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
@@ -549,17 +554,14 @@ spec:
             (index $labels "setting") }}the pod''s{{ else }}a{{ end }} limit{{ with $labels.limit
             }} of {{ . }}{{ end }}. {{- if $labels.option }} Set {{ $labels.option }}.
             {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also
-            }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit
-            }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{
-            with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
-            {{- if match "^spec" (index $labels "setting") }} The command shows whether
-            more limits must rise.{{ end }} {{- else if $labels.no_room }} The node is
-            too small for a higher memory limit. Use larger nodes, or let the program
-            use less.{{ end }} If it reads more data than the node can cache, no limit
-            may be enough. Then add the annotation kubepods-exporter/accept: reclaiming
-            to the pod template. Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{
-            else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
-            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}'
+            }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi.{{ with $labels.also_option
+            }} With the new limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index
+            $labels "setting") }} The command shows whether more limits must rise.{{ end
+            }} {{- else if $labels.no_room }} The node is too small for a higher memory
+            limit. Use larger nodes, or let the program use less.{{ end }} Run: kubectl
+            kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print
+            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
+            "" }}{{ end }} -n {{ $labels.namespace }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
@@ -578,22 +580,21 @@ spec:
           severity: warning
       - alert: KubepodsMemoryGrows
         annotations:
-          description: 'It may have a leak. {{- range printf `min(last_over_time(kubepods_alert{alert="memory_grows",
+          description: 'It has not levelled off. {{- range printf `min(last_over_time(kubepods_alert{alert="memory_grows",
             cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index
             $labels "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} At this rate, the memory reaches a limit
             in {{ .Value | humanizeDuration }}.{{ end }} {{- if $labels.option }} Set
             {{ $labels.option }}. {{- else if gt $value 0.0 }} To gain time, raise {{
             $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf
-            "%.0f" $value }}Mi {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit
-            }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the
-            new limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index $labels
-            "setting") }} The command shows whether more limits must rise.{{ end }} {{-
-            else if $labels.no_room }} The node is too small for a higher memory limit.
-            Use larger nodes, or let the program use less.{{ end }} Run: kubectl kubepods
-            {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind
-            "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end
-            }} -n {{ $labels.namespace }}'
+            "%.0f" $value }}Mi.{{ with $labels.also_option }} With the new limit, also
+            set {{ . }}.{{ end }} {{- if match "^spec" (index $labels "setting") }} The
+            command shows whether more limits must rise.{{ end }} {{- else if $labels.no_room
+            }} The node is too small for a higher memory limit. Use larger nodes, or let
+            the program use less.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
+            }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{
             $labels.problem }}
           summary: The memory of container {{ $labels.container }} of {{ if eq $labels.workload
@@ -616,12 +617,11 @@ spec:
             of {{ . }}{{ end }}, and the kernel can free hardly any of it. {{- if $labels.option
             }} Set {{ $labels.option }}. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
             }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
-            }}Mi {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }}
-            if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new
-            limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index $labels "setting")
-            }} The command shows whether more limits must rise.{{ end }} {{- else if $labels.no_room
-            }} The node is too small for a higher memory limit. Use larger nodes, or let
-            the program use less.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            }}Mi.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{
+            end }} {{- if match "^spec" (index $labels "setting") }} The command shows
+            whether more limits must rise.{{ end }} {{- else if $labels.no_room }} The
+            node is too small for a higher memory limit. Use larger nodes, or let the
+            program use less.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
             "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
             | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
             }}'
@@ -646,12 +646,11 @@ spec:
           description: 'The runbook says what that means. {{- if $labels.option }} Set
             {{ $labels.option }}. {{- else if gt $value 0.0 }} Raise {{ $labels.setting
             }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ printf "%.0f" $value
-            }}Mi {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }}
-            if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new
-            limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index $labels "setting")
-            }} The command shows whether more limits must rise.{{ end }} {{- else if $labels.no_room
-            }} The node is too small for a higher memory limit. Use larger nodes, or let
-            the program use less.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
+            }}Mi.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{
+            end }} {{- if match "^spec" (index $labels "setting") }} The command shows
+            whether more limits must rise.{{ end }} {{- else if $labels.no_room }} The
+            node is too small for a higher memory limit. Use larger nodes, or let the
+            program use less.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload
             "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
             | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
             }}'
@@ -677,9 +676,9 @@ spec:
             $labels.cause }}). {{- range printf `topk(3, max by (namespace, pod) (last_over_time(kubepods_alert{alert="node_oom_victim",
             cluster=%q, instance=%q}[5m])))` (index $labels "cluster") (index $labels
             "instance") | query }} It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{
-            end }} {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }} Raise
-            the pods'' requests.memory to what they use. Run: kubectl kubepods incidents
-            -A --node {{ or $labels.node $labels.instance }}'
+            end }} {{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{
+            end }} Raise the pods'' requests.memory to what they use. Run: kubectl kubepods
+            incidents -A --node {{ or $labels.node $labels.instance }}'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
           summary: Node {{ or $labels.node $labels.instance }} killed processes of pods
             that were within their limits.
@@ -710,8 +709,7 @@ spec:
           severity: warning
       - alert: KubepodsAgentImpaired
         annotations:
-          description: It may miss problems or OOM kills. The runbook and the agent's
-            log say what to do.
+          description: The runbook and the agent's log say what to do.
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentimpaired
           summary: The agent of {{ or $labels.node $labels.instance }} is impaired ({{
             $labels.problem }}).
@@ -789,10 +787,9 @@ spec:
             {{- else if eq $labels.cause "system_service" }} This system service uses
             much of the CPU time. Unless pods depend on it, limit it. {{- else if eq $labels.cause
             "low_requests" }} Some waiting pods request less CPU than they need. Raise
-            their requests.cpu. {{- else }} Add nodes, or run fewer pods. If the node
-            has CPU left to request, a higher requests.cpu may also help a waiting pod.{{
-            end }} {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload
-            "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
+            their requests.cpu. {{- else }} Add nodes, or run fewer pods.{{ end }} {{
+            if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*"
+            }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload
             | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace
             }} {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance
             }}{{ end }}'
@@ -815,12 +812,12 @@ spec:
           description: '{{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value
             1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }} {{-
             if eq $labels.cause "workload" }} {{ $labels.culprit }} holds far more memory
-            than it requests. Look for a leak. If it needs that much, raise requests.memory
-            to {{ if gt $value 0.0 }}{{ printf "%.0f" $value }}Mi{{ else }}its use{{ end
-            }}{{ with $labels.container }} for its container {{ . }}{{ end }}, so that
-            it gets a node with enough room. {{- else if eq $labels.cause "container_runtime"
-            }} This part of Kubernetes holds much of the memory. Do not limit it, but
-            raise the kubelet''s kubeReserved. {{- else if eq $labels.cause "system_service"
+            than it requests. If it needs that much, raise requests.memory to {{ if gt
+            $value 0.0 }}{{ printf "%.0f" $value }}Mi{{ else }}its use{{ end }}{{ with
+            $labels.container }} for its container {{ . }}{{ end }}, so that it gets a
+            node with enough room. {{- else if eq $labels.cause "container_runtime" }}
+            This part of Kubernetes holds much of the memory. Do not limit it, but raise
+            the kubelet''s kubeReserved. {{- else if eq $labels.cause "system_service"
             }} This system service holds much of the memory. Limit it, or raise the kubelet''s
             systemReserved. {{- else }} The node is full. Move pods to other nodes, and
             raise requests.memory to what the pods use.{{ end }} {{ if $labels.workload

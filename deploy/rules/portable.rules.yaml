@@ -12,12 +12,12 @@ groups:
       description: >-
         {{ if eq $labels.cause "unknown" }}The agent does not know which limit was hit.
         {{- else }}The kernel killed a process at {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).{{ end }}
+        {{- if $labels.leak }} Its memory was still growing.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
-        {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 
@@ -28,12 +28,12 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps running out of memory.'
       description: >-
         It was killed {{ $value }} times at {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} memory limit{{ with $labels.limit }} of {{ . }}{{ end }} ({{ $labels.cause }}).
+        {{- if $labels.leak }} Its memory was still growing.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
         {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
-        {{- if $labels.leak }} Its memory was still growing, so look for a leak if it is killed again.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
 
@@ -55,7 +55,7 @@ groups:
       description: >-
         {{ if eq $labels.resource "ephemeral-storage" }}It exceeded a storage limit, or the node was short of disk space.
         {{- else if eq $labels.resource "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{ end }}
-        {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
+        {{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -66,8 +66,8 @@ groups:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} is down, or keeps failing.'
       description: >-
         {{ with $labels.cause }}Its status showed {{ . }}. {{ end }}The problem is {{ $labels.problem }}.
-        {{- if eq $labels.setting "requests.cpu" }} It waited for CPUs that other work used, which probably made a probe fail.
-        {{- else if eq $labels.setting "limits.cpu" }} It was throttled, which may be the cause.{{ end }}
+        {{- if eq $labels.setting "requests.cpu" }} It waited for CPUs that other work used.
+        {{- else if eq $labels.setting "limits.cpu" }} It was throttled.{{ end }}
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.
         {{- else if $labels.request }} Raise {{ $labels.setting }}.{{ end }}
@@ -81,12 +81,11 @@ groups:
     annotations:
       summary: '{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} {{ $labels.namespace }}/{{ $labels.pod }} keeps restarting while it is throttled.'
       description: >-
-        It was terminated {{ $value }} times, probably because {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} makes a probe fail.
+        It was terminated {{ $value }} times while {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} CPU limit{{ with $labels.limit }} of {{ . }}{{ end }} throttled it.
         {{- if $labels.option }} Set {{ $labels.option }}.
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
-        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
 
@@ -102,7 +101,6 @@ groups:
         {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
-        {{- if $labels.exec_probe }} Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.{{ end }}
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
@@ -129,11 +127,9 @@ groups:
       description: >-
         It rereads its files or waits for memory at {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}.
         {{- if $labels.option }} Set {{ $labels.option }}.
-        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
-        If it reads more data than the node can cache, no limit may be enough. Then add the annotation kubepods-exporter/accept: reclaiming to the pod template.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
 
@@ -143,11 +139,10 @@ groups:
     annotations:
       summary: 'The memory of container {{ $labels.container }} of {{ $labels.namespace }}/{{ $labels.pod }} grows steadily.'
       description: >-
-        It may have a leak.
+        It has not levelled off.
         At this rate, the memory reaches a limit in {{ $value | humanizeDuration }}.
         {{- if $labels.option }} Set {{ $labels.option }}.
-        {{- else if $labels.recommended }} To gain time, raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- else if $labels.recommended }} To gain time, raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -161,8 +156,7 @@ groups:
       description: >-
         Its working set stays near {{ if match "^spec" (index $labels "setting") }}the pod's{{ else }}a{{ end }} limit{{ with $labels.limit }} of {{ . }}{{ end }}, and the kernel can free hardly any of it.
         {{- if $labels.option }} Set {{ $labels.option }}.
-        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -176,8 +170,7 @@ groups:
       description: >-
         The runbook says what that means.
         {{- if $labels.option }} Set {{ $labels.option }}.
-        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}
-        {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+        {{- else if $labels.recommended }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to {{ $labels.recommended }}.{{ with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
@@ -190,7 +183,7 @@ groups:
       summary: 'Node {{ or $labels.node $labels.instance }} killed processes of pods that were within their limits.'
       description: >-
         All pods together, or the node itself, had no memory left ({{ $labels.cause }}).
-        {{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}
+        {{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}
         Raise the pods' requests.memory to what they use.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
@@ -221,7 +214,7 @@ groups:
     annotations:
       summary: 'The agent of {{ or $labels.node $labels.instance }} is impaired ({{ $labels.problem }}).'
       description: >-
-        It may miss problems or OOM kills. The runbook and the agent's log say what to do.
+        The runbook and the agent's log say what to do.
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentimpaired
 
   # A job that finds its targets by annotation has any name, but copies the labels of the Service or the pod.
@@ -293,7 +286,7 @@ groups:
         {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes uses much of the CPU time. Do not limit it, but find out why it is so busy.
         {{- else if eq $labels.cause "system_service" }} This system service uses much of the CPU time. Unless pods depend on it, limit it.
         {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they need. Raise their requests.cpu.
-        {{- else }} Add nodes, or run fewer pods. If the node has CPU left to request, a higher requests.cpu may also help a waiting pod.{{ end }}
+        {{- else }} Add nodes, or run fewer pods.{{ end }}
         Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
 
@@ -305,7 +298,7 @@ groups:
       description: >-
         {{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}
         {{- if eq $labels.cause "workload" }} {{ $labels.culprit }} holds far more memory than it requests.
-        Look for a leak. If it needs that much, raise requests.memory to {{ if $labels.recommended }}{{ $labels.recommended }}{{ else }}its use{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }}, so that it gets a node with enough room.
+        If it needs that much, raise requests.memory to {{ if $labels.recommended }}{{ $labels.recommended }}{{ else }}its use{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }}, so that it gets a node with enough room.
         {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes holds much of the memory. Do not limit it, but raise the kubelet's kubeReserved.
         {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
         {{- else }} The node is full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}

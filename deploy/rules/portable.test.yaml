@@ -12,7 +12,7 @@ tests:
     - exp_labels: {alert: "oom_loop", problem: "oom_killed", cause: "container_limit", limit: "256Mi", setting: "limits.memory", recommended: "368Mi", leak: "true", namespace: "shop", pod: "p", container: "c", severity: critical}
       exp_annotations:
         summary: Container c of shop/p keeps running out of memory.
-        description: "It was killed 4 times at a memory limit of 256Mi (container_limit). Raise limits.memory to 368Mi. Its memory was still growing, so look for a leak if it is killed again. Run: kubectl kubepods explain p -n shop"
+        description: "It was killed 4 times at a memory limit of 256Mi (container_limit). Its memory was still growing. Raise limits.memory to 368Mi. Run: kubectl kubepods explain p -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
   - {alertname: KubepodsOomLoop, eval_time: 6m}
 - interval: 1m
@@ -51,7 +51,7 @@ tests:
     - exp_labels: {alert: "memory_grows", problem: "memory_grows", namespace: "shop", pod: "p", container: "c", severity: warning}
       exp_annotations:
         summary: The memory of container c of shop/p grows steadily.
-        description: "It may have a leak. At this rate, the memory reaches a limit in 1h 30m 0s. Run: kubectl kubepods explain p -n shop"
+        description: "It has not levelled off. At this rate, the memory reaches a limit in 1h 30m 0s. Run: kubectl kubepods explain p -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
   - {alertname: KubepodsMemoryGrows, eval_time: 6m}
 - interval: 1m
@@ -137,5 +137,5 @@ tests:
     - exp_labels: {alert: "node_memory_stall", cause: "workload", culprit: "media/encoder", workload_kind: "Deployment", container: "c", setting: "requests.memory", recommended: "3Gi", node: "oak", severity: warning}
       exp_annotations:
         summary: media/encoder makes pods wait for the memory of oak.
-        description: "5 pods wait. media/encoder holds far more memory than it requests. Look for a leak. If it needs that much, raise requests.memory to 3Gi for its container c, so that it gets a node with enough room. Run: kubectl kubepods explain node/oak"
+        description: "5 pods wait. media/encoder holds far more memory than it requests. If it needs that much, raise requests.memory to 3Gi for its container c, so that it gets a node with enough room. Run: kubectl kubepods explain node/oak"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall

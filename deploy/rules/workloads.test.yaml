@@ -22,7 +22,7 @@ tests:
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", to_old_limit: "requests.memory", limit: "1Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", cluster: "eu", label_team: "pay", leak: "true", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
-        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Its memory was still growing, so look for a leak if it is killed again. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). Its memory was still growing. Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
   - {alertname: KubepodsOom, eval_time: 31m}
 # Only the newest limit has an alert.
@@ -110,7 +110,7 @@ tests:
     - exp_labels: {alert: "memory_grows", problem: "memory_grows", setting: "limits.memory", limit: "128Mi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "The memory of container c of Deployment shop/web grows steadily."
-        description: "It may have a leak. At this rate, the memory reaches a limit in 1h 30m 0s. To gain time, raise limits.memory to 256Mi. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "It has not levelled off. At this rate, the memory reaches a limit in 1h 30m 0s. To gain time, raise limits.memory to 256Mi. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
 # Replicas that are down are one alert for each fix.
 - interval: 1m
@@ -126,12 +126,12 @@ tests:
     - exp_labels: {alert: "pod_down", setting: "limits.cpu", limit: "20m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
-        description: "Other replicas may still work. It was throttled, which may be the cause. Raise limits.cpu to 1000m. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "At least one pod is affected. It was throttled. Raise limits.cpu to 1000m. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
     - exp_labels: {alert: "pod_down", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
-        description: "Other replicas may still work. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "At least one pod is affected. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
 - interval: 1m
   input_series:
@@ -202,7 +202,7 @@ tests:
     - exp_labels: {alert: evicted, problem: evicted, resource: memory, culprit: shop/db-0, namespace: ci, workload_kind: Pod, workload: "*", severity: warning}
       exp_annotations:
         summary: "A kubelet has evicted a pod of batch work in ci."
-        description: "The node was short of memory. The likely cause is shop/db-0. One of the pods is build-7. Run: kubectl kubepods incidents -n ci --since 1d"
+        description: "The node was short of memory. shop/db-0 took the most unrequested memory. One of the pods is build-7. Run: kubectl kubepods incidents -n ci --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
 - interval: 1m
   input_series:
@@ -309,7 +309,7 @@ tests:
     - exp_labels: {alert: "pod_down", setting: "requests.cpu", request: "100m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
-        description: "Other replicas may still work. It waited for CPUs that other work used, which probably made a probe fail. Raise requests.cpu. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "At least one pod is affected. It waited for CPUs that other work used. Raise requests.cpu. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
 # An alert without a value is not hidden by that about the old limit.
 - interval: 1m
@@ -364,7 +364,7 @@ tests:
     - exp_labels: {alert: "reclaiming", problem: "reclaiming", setting: "limits.memory", limit: "8Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is slowed down by a memory limit."
-        description: "It rereads its files or waits for memory at a limit of 8Gi. Raise limits.memory to 16384Mi. If it reads more data than the node can cache, no limit may be enough. Then add the annotation kubepods-exporter/accept: reclaiming to the pod template. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "It rereads its files or waits for memory at a limit of 8Gi. Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#reclaiming
 # The end of a loop does not bring back the warning about the limit before.
 - interval: 1m
@@ -397,7 +397,7 @@ tests:
         description: "The kernel killed a process at a memory limit of 256Mi (container_limit). Raise limits.memory to 512Mi. With the new limit, also set -XX:MaxRAMPercentage=75.0. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 
-# An option and an exec probe follow the CPU limit.
+# An option follows the CPU limit. An exec probe keeps its label, but gets no sentence.
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert_recommended_cores{alert="throttled", setting="limits.cpu", limit="100m", also_option="GOMAXPROCS=1", exec_probe="true", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0.4'}
@@ -408,7 +408,7 @@ tests:
     - exp_labels: {alert: "throttled", setting: "limits.cpu", limit: "100m", also_option: "GOMAXPROCS=1", exec_probe: "true", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
-        description: "Container c waits for a CPU limit of 100m. Raise limits.cpu to 400m. With the new limit, also set GOMAXPROCS=1. Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
+        description: "Container c waits for a CPU limit of 100m. Raise limits.cpu to 400m. With the new limit, also set GOMAXPROCS=1. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
 
 # A pod that is down has the reason of its status.
@@ -422,7 +422,7 @@ tests:
     - exp_labels: {alert: "pod_down", cause: "ImagePullBackOff", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
-        description: "Its status showed ImagePullBackOff. Other replicas may still work. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "Its status showed ImagePullBackOff. At least one pod is affected. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
 
 # A node's OOM names its own victims.
@@ -441,7 +441,7 @@ tests:
         description: "All pods together, or the node itself, had no memory left (node). It killed data/db-1. Raise the pods' requests.memory to what they use. Run: kubectl kubepods incidents -A --node n1"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
 
-# A higher request may help even if the agent recommends none.
+# A full node has no value to set.
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="node_cpu_contention", cause="node_full", instance="n1"}', values: '2'}
@@ -452,7 +452,7 @@ tests:
     - exp_labels: {alert: "node_cpu_contention", cause: "node_full", instance: "n1", severity: warning}
       exp_annotations:
         summary: "Pods keep waiting for the CPUs of n1."
-        description: "2 pods wait. Add nodes, or run fewer pods. If the node has CPU left to request, a higher requests.cpu may also help a waiting pod. Run: kubectl kubepods explain node/n1"
+        description: "2 pods wait. Add nodes, or run fewer pods. Run: kubectl kubepods explain node/n1"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
 
 # An alert recommends 1000m. The owner tries 500m, and sets 1000m 22 minutes later. The alert about 500m fires while that limit is in force.
@@ -464,3 +464,45 @@ tests:
   - expr: count by (limit) (ALERTS)
     eval_time: 21m
     exp_samples: [{labels: '{limit="300m"}', value: 1}, {labels: '{limit="500m"}', value: 1}]
+
+# A message names what has held the memory. Replicas that differ in that are one alert.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", cause="container_limit", setting="limits.memory", limit="8Gi", namespace="shop", workload_kind="Deployment", workload="files", container="c", pod="a"}', values: '17179869184'}
+  - {series: 'kubepods_alert_memory_part_bytes{alert="oom", cause="container_limit", setting="limits.memory", limit="8Gi", namespace="shop", workload_kind="Deployment", workload="files", container="c", pod="a", part="shmem"}', values: '5905580032'}
+  - {series: 'kubepods_alert_memory_part_bytes{alert="oom", cause="container_limit", setting="limits.memory", limit="8Gi", namespace="shop", workload_kind="Deployment", workload="files", container="c", pod="b", part="other_processes", processes="3"}', values: '5368709120'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", cause="container_limit", setting="limits.memory", limit="8Gi", namespace="shop", workload_kind="Deployment", workload="workers", container="c", pod="a"}', values: '17179869184'}
+  - {series: 'kubepods_alert_memory_part_bytes{alert="oom", cause="container_limit", setting="limits.memory", limit="8Gi", namespace="shop", workload_kind="Deployment", workload="workers", container="c", pod="a", part="other_processes", processes="20"}', values: '7516192768'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", cause="container_limit", setting="limits.memory", limit="8Gi", namespace="shop", workload_kind="Deployment", workload="usual", container="c", pod="a"}', values: '17179869184'}
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: KubepodsOom
+    exp_alerts:
+    - exp_labels: {alert: "oom", cause: "container_limit", setting: "limits.memory", limit: "8Gi", namespace: "shop", workload_kind: "Deployment", workload: "files", container: "c", severity: warning}
+      exp_annotations:
+        summary: "Container c of Deployment shop/files ran out of memory."
+        description: "The kernel killed a process at a memory limit of 8Gi (container_limit). Tmpfs or shared memory held 5.5GiB. Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/files -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+    - exp_labels: {alert: "oom", cause: "container_limit", setting: "limits.memory", limit: "8Gi", namespace: "shop", workload_kind: "Deployment", workload: "workers", container: "c", severity: warning}
+      exp_annotations:
+        summary: "Container c of Deployment shop/workers ran out of memory."
+        description: "The kernel killed a process at a memory limit of 8Gi (container_limit). At least 20 other processes held most of the memory. Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/workers -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+    - exp_labels: {alert: "oom", cause: "container_limit", setting: "limits.memory", limit: "8Gi", namespace: "shop", workload_kind: "Deployment", workload: "usual", container: "c", severity: warning}
+      exp_annotations:
+        summary: "Container c of Deployment shop/usual ran out of memory."
+        description: "The kernel killed a process at a memory limit of 8Gi (container_limit). Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/usual -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom_loop", cause="container_limit", setting="limits.memory", limit="8Gi", namespace="shop", workload_kind="Deployment", workload="browser", container="c", pod="a"}', values: '17179869184'}
+  - {series: 'kubepods_alert_memory_part_bytes{alert="oom_loop", cause="container_limit", setting="limits.memory", limit="8Gi", namespace="shop", workload_kind="Deployment", workload="browser", container="c", pod="a", part="other_processes"}', values: '7516192768'}
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: KubepodsOomLoop
+    exp_alerts:
+    - exp_labels: {alert: "oom_loop", cause: "container_limit", setting: "limits.memory", limit: "8Gi", namespace: "shop", workload_kind: "Deployment", workload: "browser", container: "c", severity: critical}
+      exp_annotations:
+        summary: "Container c of Deployment shop/browser keeps running out of memory."
+        description: "It was killed at least three times at a memory limit of 8Gi (container_limit). Other processes held most of the memory. Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/browser -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop

@@ -163,6 +163,20 @@ class RulesTest {
         assertTrue(characters <= 13_000, characters + " characters");
     }
 
+    /** Guesses belong to explain and the runbook. Allow at most three exceptions, and only if a message would be false without its guess. */
+    @Test
+    void theRulesByWorkloadDoNotGuess() throws IOException {
+        Pattern guess = Pattern.compile("(?i)\\b(may|might|perhaps|probably|(un)?likely|look for)\\b");
+        List<String> found = new ArrayList<>();
+        for (JsonNode rule : Rules.all(Rules.WORKLOADS)) {
+            guess.matcher(rule.path("annotations").toString())
+                    .results()
+                    .forEach(word -> found.add(text(rule, "alert") + ": " + word.group()));
+        }
+        String unprovenKill = "KubepodsOom: probably"; // only the exit code is known, and others send SIGKILL too
+        assertEquals(List.of(unprovenKill), found);
+    }
+
     private static List<String> anchors(String page) throws IOException {
         return Pattern.compile("(?m)(?<=^##).*|(?<=<a id=\")\\w+")
                 .matcher(Files.readString(Path.of("..", page)))

@@ -8,11 +8,6 @@ import java.util.List;
 
 /** Writes the sentences of a fix. */
 public final class FixWords {
-    public static final String CHEAPER_PROBE =
-            "Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.";
-
-    public static final String MAY_LEAK = "Its memory was still growing, so look for a leak if it is killed again.";
-
     public static final String ADD_REPLICAS =
             "The node cannot spare more CPU, so add replicas instead of raising the limit.";
 
@@ -79,7 +74,7 @@ public final class FixWords {
 
     /** @param request the value and its container */
     public static String requestForCulprit(String request) {
-        return "Look for a leak. If it needs that much, raise requests.memory to " + request
+        return "If it needs that much, raise requests.memory to " + request
                 + ", so that it gets a node with enough room.";
     }
 

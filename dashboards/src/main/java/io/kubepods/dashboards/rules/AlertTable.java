@@ -14,7 +14,6 @@ import static io.kubepods.measure.needs.Resource.MEMORY;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Raise;
-import io.kubepods.diagnosis.checks.memory.Reclaiming;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.Owner;
 import java.util.Set;
@@ -106,17 +105,27 @@ final class AlertTable {
      * without that line. In vmalert 1.79, a missing label is nil unless index reads it.
      *
      * @param aggregation has %s for the series, and leaves one
+     * @param selector lacks the alert's own labels, and its closing brace
      */
-    private static String lookUp(String aggregation, String alerts, String words) {
-        String series = series(alerts + ", cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q", LONG);
+    private static String lookUp(String aggregation, String selector, String words) {
+        String series = "last_over_time(" + selector + "cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}["
+                + LONG + "])";
         return "{{- range printf `%s` (index $labels \"cluster\") $labels.namespace $labels.workload (index $labels \"container\") (index $labels \"limit\") | query }} %s{{ end }}"
                 .formatted(aggregation.formatted(series), words);
     }
 
     /** Batch pods without an owner have no workload to name, and may be deleted when the message is read. */
     private String oneBatchPod(String alerts) {
-        String name = lookUp("topk(1, %s)", alerts, "One of the pods is {{ .Labels.pod }}.");
+        String name = lookUp("topk(1, %s)", "kubepods_alert{" + alerts + ", ", "One of the pods is {{ .Labels.pod }}.");
         return byWorkload ? "{{- if eq $labels.workload \"" + Owner.ANY_BATCH_POD + "\" }}" + name + "{{ end }}" : "";
+    }
+
+    private String memoryAtKill() {
+        String growth = "{{- if $labels.leak }} Its memory was still growing.{{ end }}";
+        String words = """
+                {{ if eq .Labels.part "shmem" }}Tmpfs or shared memory held {{ .Value | humanize1024 }}B\
+                {{ else }}{{ with .Labels.processes }}At least {{ . }} other{{ else }}Other{{ end }} processes held most of the memory{{ end }}.""";
+        return byWorkload ? lookUp("topk(1, %s)", "kubepods_alert_memory_part_bytes{", words) + "\n" + growth : growth;
     }
 
     private Stream<Rule> ofKills() {
@@ -138,8 +147,8 @@ final class AlertTable {
                                 "{{ if eq $labels.cause \"unknown\" }}The agent does not know which limit was hit.",
                                 "{{- else }}The kernel killed a process at " + atLimit + "{{ end }}",
                                 oneBatchPod(KILLS),
-                                fix.memory(Raise.When.NOW),
-                                FixTemplate.LEAK,
+                                memoryAtKill(),
+                                fix.memoryAfterKill(),
                                 explainEnded),
                 ofPod(Alert.OOM_LOOP, highest(toSetOrZero(MEMORY, wanted(Alert.OOM_LOOP), SHORT)))
                         .severity("critical")
@@ -147,8 +156,8 @@ final class AlertTable {
                         .description(
                                 "It was killed " + (byWorkload ? "at least three" : "{{ $value }}") + " times at "
                                         + atLimit,
-                                fix.memory(Raise.When.NOW),
-                                FixTemplate.LEAK,
+                                memoryAtKill(),
+                                fix.memoryAfterKill(),
                                 explainEnded));
     }
 
@@ -176,7 +185,7 @@ final class AlertTable {
                         .description(
                                 "{{ if eq $labels.resource \"ephemeral-storage\" }}It exceeded a storage limit, or the node was short of disk space.",
                                 "{{- else if eq $labels.resource \"memory\" \"inodes\" \"pids\" }}The node was short of {{ $labels.resource }}.{{ end }}",
-                                "{{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}",
+                                NodeAlerts.CULPRIT,
                                 oneBatchPod(is(Alert.EVICTED)),
                                 explainEnded),
                 ofPod(Alert.POD_DOWN, join("max", down, "problem"))
@@ -185,25 +194,27 @@ final class AlertTable {
                         .description(
                                 "{{ with $labels.cause }}Its status showed {{ . }}. {{ end }}"
                                         + (byWorkload
-                                                ? "Other replicas may still work."
+                                                ? "At least one pod is affected."
                                                 : "The problem is {{ $labels.problem }}."),
-                                "{{- if eq $labels.setting \"requests.cpu\" }} It waited for CPUs that other work used, which probably made a probe fail.",
-                                "{{- else if eq $labels.setting \"limits.cpu\" }} It was throttled, which may be the cause.{{ end }}",
+                                "{{- if eq $labels.setting \"requests.cpu\" }} It waited for CPUs that other work used.",
+                                "{{- else if eq $labels.setting \"limits.cpu\" }} It was throttled.{{ end }}",
                                 fix.anyResource(),
                                 explainEnded),
                 withValue(Alert.RESTARTS_WHILE_THROTTLED, CPU)
                         .summary(subject + " keeps restarting while it is throttled.")
                         .description(
                                 "It was terminated " + (byWorkload ? "at least twice" : "{{ $value }} times")
-                                        + ", probably because " + WHICH_LIMIT + " CPU limit" + OF_LIMIT
-                                        + " makes a probe fail.",
+                                        + " while " + WHICH_LIMIT + " CPU limit" + OF_LIMIT
+                                        + " throttled it.",
                                 fix.cpuLimit(),
                                 explainEnded));
     }
 
     /** By workload, the alert's value is the one to set, so the value of kubepods_alert needs a query. */
     private String withValueOfSeries(String operator, Alert alert, String words) {
-        return byWorkload ? lookUp(operator + "(%s)", is(alert), words.replace("$value", ".Value")) : words;
+        return byWorkload
+                ? lookUp(operator + "(%s)", "kubepods_alert{" + is(alert) + ", ", words.replace("$value", ".Value"))
+                : words;
     }
 
     private Stream<Rule> ofLimits() {
@@ -232,12 +243,11 @@ final class AlertTable {
                                 "It rereads its files or waits for memory at " + WHICH_LIMIT + " limit" + OF_LIMIT
                                         + ".",
                                 fix.memory(Raise.When.NOW),
-                                Reclaiming.IF_TOO_LARGE,
                                 explain),
                 withValue(Alert.MEMORY_GROWS, MEMORY)
                         .summary("The memory of container {{ $labels.container }} of " + owner + " grows steadily.")
                         .description(
-                                "It may have a leak.",
+                                "It has not levelled off.",
                                 withValueOfSeries(
                                         "min",
                                         Alert.MEMORY_GROWS,
@@ -263,7 +273,7 @@ final class AlertTable {
                 {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes uses much of the CPU time. Do not limit it, but find out why it is so busy.
                 {{- else if eq $labels.cause "system_service" }} This system service uses much of the CPU time. Unless pods depend on it, limit it.
                 {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they need. Raise their requests.cpu.
-                {{- else }} Add nodes, or run fewer pods. If the node has CPU left to request, a higher requests.cpu may also help a waiting pod.{{ end }}
+                {{- else }} Add nodes, or run fewer pods.{{ end }}
                 """.formatted(fix.forCulprit(CPU));
         String memoryAdvice = """
                 {{- if eq $labels.cause "workload" }} {{ $labels.culprit }} holds far more memory than it requests.

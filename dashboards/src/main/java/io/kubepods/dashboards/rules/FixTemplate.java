@@ -11,8 +11,6 @@ import io.kubepods.measure.needs.Resource;
  * is the label recommended.
  */
 record FixTemplate(boolean byWorkload) {
-    static final String LEAK = "{{- if $labels.leak }} " + FixWords.MAY_LEAK + "{{ end }}";
-
     /** In vmalert before 1.90, match fails on a missing label unless index reads it. */
     static final String IS_OF_POD = "match \"^spec\" (index $labels \"setting\")";
 
@@ -26,12 +24,10 @@ record FixTemplate(boolean byWorkload) {
             "{{- if " + IS_OF_POD + " }} The command shows whether more limits must rise.{{ end }}";
 
     String cpuLimit() {
-        return optionOrRaise(addReplicas(), Raise.When.NOW, "m")
-                + """
+        return optionOrRaise(addReplicas(), Raise.When.NOW, "m") + """
                 .%s
                 %s
-                {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. %s{{ end }}{{ end }}
-                {{- if $labels.exec_probe }} %s{{ end }}""".formatted(ALSO_OPTION, IF_POD_LIMIT, AUTOSCALER, FixWords.CHEAPER_PROBE);
+                {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. %s{{ end }}{{ end }}""".formatted(ALSO_OPTION, IF_POD_LIMIT, AUTOSCALER);
     }
 
     String cpuRequest() {
@@ -42,9 +38,20 @@ record FixTemplate(boolean byWorkload) {
     }
 
     String memory(Raise.When when) {
-        return optionOrRaise("", when, "Mi") + """
+        return memory(when, "");
+    }
 
-                {{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.%s
+    String memoryAfterKill() {
+        return memory(
+                Raise.When.NOW,
+                "\n{{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}");
+    }
+
+    private String memory(Raise.When when, String request) {
+        return optionOrRaise("", when, "Mi")
+                + request
+                + """
+                .%s
                 %s
                 {{- else if $labels.no_room }} %s{{ end }}""".formatted(ALSO_OPTION, IF_POD_LIMIT, FixWords.LARGER_NODES);
     }

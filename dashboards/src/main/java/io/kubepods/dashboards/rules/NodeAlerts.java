@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** The alerts about nodes and agents. They are the same by workload and by pod. */
 final class NodeAlerts {
     static final String NODE = "{{ or $labels.node $labels.instance }}";
+    static final String CULPRIT = "{{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}";
 
     private NodeAlerts() {}
 
@@ -34,7 +35,7 @@ final class NodeAlerts {
                         .description(
                                 "All pods together, or the node itself, had no memory left ({{ $labels.cause }}).",
                                 byWorkload ? victims() : "",
-                                "{{- with $labels.culprit }} The likely cause is {{ . }}.{{ end }}",
+                                CULPRIT,
                                 "Raise the pods' requests.memory to what they use.",
                                 incidents),
                 ofNode(Alert.NODE_NEAR_EVICTION)
@@ -54,8 +55,7 @@ final class NodeAlerts {
                 ofNode(Alert.AGENT_IMPAIRED)
                         .dashboard(DashboardLinks.AGENTS)
                         .summary("The agent of " + NODE + " is impaired ({{ $labels.problem }}).")
-                        .description(
-                                "It may miss problems or OOM kills. The runbook and the agent's log say what to do."),
+                        .description("The runbook and the agent's log say what to do."),
                 new Rule("KubepodsAgentDown", """
                         up{job=~"(.*/)?kubepods-exporter"} == 0
                         or up{app_kubernetes_io_name="kubepods-exporter"} == 0

@@ -95,7 +95,7 @@ class VictoriaMetricsLiveTest {
                     "KubepodsThrottledTooLong",
                     "so add replicas",
                     "KubepodsPodDown",
-                    "may still work. Run:",
+                    "one pod is affected. Run:",
                     "KubepodsReclaiming",
                     "at a limit. If",
                     "KubepodsNodeOom",

@@ -5,7 +5,6 @@ import static io.kubepods.diagnosis.HumanUnits.percent;
 
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
-import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Trait;
@@ -75,7 +74,8 @@ public final class Throttled implements Check {
         Pod pod = facts.pod();
         if (pod != null
                 && pod.lifecycle().container(facts.measured().container()).hasExecProbe()) {
-            problem.then(FixWords.CHEAPER_PROBE);
+            problem.then(
+                    "Its exec probe also uses this limit, so it may be enough to make the probe cheaper or rarer.");
         }
     }
 

@@ -28,6 +28,7 @@ public final class OomKilled implements Check {
     public static final String ID = "oom_killed";
 
     private static final String AGAIN = "If it is killed again, find out what fills the memory.";
+    private static final String MAY_LEAK = "Its memory was still growing, so look for a leak if it is killed again.";
 
     /** Workers that are killed within a shorter time are no loop. The kubelet waits so long before a second restart. */
     private static final Duration SEPARATE_KILLS = Duration.ofSeconds(10);
@@ -54,7 +55,7 @@ public final class OomKilled implements Check {
         }
         OomIncident oom = end.oom();
         Problem.Builder problem =
-                oom == null ? ofStatus(end) : ofKernel(oom, GrowthEvidence.mayLeak(end) ? FixWords.MAY_LEAK : AGAIN);
+                oom == null ? ofStatus(end) : ofKernel(oom, GrowthEvidence.mayLeak(end) ? MAY_LEAK : AGAIN);
         OomEvidence.add(problem, end);
         RuntimeEvidence.addToOomKill(problem, end);
         return Result.of(problem);

@@ -83,8 +83,9 @@ public final class MemoryHog implements Check {
         return edits.isEmpty()
                 ? problem
                 : problem.fix(
-                        FixWords.requestForCulprit(edits.get(0).to() + " for its container "
-                                + edits.get(0).container()),
+                        "Look for a leak. "
+                                + FixWords.requestForCulprit(edits.get(0).to() + " for its container "
+                                        + edits.get(0).container()),
                         edits);
     }
 
