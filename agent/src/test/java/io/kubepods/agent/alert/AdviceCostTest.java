@@ -86,7 +86,7 @@ class AdviceCostTest extends CrowdedScenario {
         node.pass(60);
         node.repeat(1, 60, api::oomKill);
 
-        assertExplains("api-0", "With the new limit, also set -XX:MaxRAMPercentage=75.0.");
+        assertExplains("api-0", "With the new limit, also set -XX:MaxRAMPercentage=45.0.");
         assertEquals(List.of("requests.memory 1Gi", "limits.memory 2Gi"), raises("api-0", "memory"));
     }
 

@@ -79,11 +79,6 @@ record Need(Kind kind, int limit, int amount, int threads, int gapSeconds) {
         };
     }
 
-    /** A JVM needs more if the fix has also enlarged its heap. */
-    int amountWith(Spec spec) {
-        return kind == Kind.HEAP_TOO_LARGE ? Math.max(amount, usedByJvm(spec)) : amount;
-    }
-
     private int usedByJvm(Spec spec) {
         return spec.limit() * spec.optionValue() / 100 + (int) (BESIDE_HEAP * limit);
     }

@@ -95,7 +95,7 @@ class WholeFixTest extends CrowdedScenario {
 
     @ParameterizedTest
     @CsvSource({
-        "-XX:MaxRAMPercentage=90, setting=limits.memory limit=2Gi also=requests.memory also_option=-XX:MaxRAMPercentage=75.0",
+        "-XX:MaxRAMPercentage=90, setting=limits.memory limit=2Gi also=requests.memory also_option=-XX:MaxRAMPercentage=45.0",
         "-XX:MaxRAMPercentage=50, setting=limits.memory limit=2Gi also=requests.memory leak=true"
     })
     void aHeapThatFillsItsLimitIsNoLeak(String option, String labels) throws IOException {
@@ -123,7 +123,7 @@ class WholeFixTest extends CrowdedScenario {
                 .withVariable("JAVA_TOOL_OPTIONS", "-XX:MaxRAMPercentage=100")
                 .start());
         assertOpen(
-                "alert=oom setting=limits.memory limit=256Mi to_old_limit=requests.memory also_option=-XX:MaxRAMPercentage=75.0");
+                "alert=oom setting=limits.memory limit=256Mi to_old_limit=requests.memory also_option=-XX:MaxRAMPercentage=50.0");
         NodeSampler sampler = node.agent.sampler();
         String logLine = IncidentReporter.killLine(
                 sampler.terminations(all -> all.log().all().get(0)));
@@ -132,7 +132,7 @@ class WholeFixTest extends CrowdedScenario {
         for (String text : List.of(
                 node.explain("api-0"), logLine, advice, node.agent.events.get(0).message())) {
             assertTrue(
-                    text.matches(".*limits.memory (from 256Mi to|of) 512Mi.*also set -XX:MaxRAMPercentage=75.0.*"),
+                    text.matches(".*limits.memory (from 256Mi to|of) 512Mi.*also set -XX:MaxRAMPercentage=50.0.*"),
                     text);
         }
     }
@@ -149,9 +149,15 @@ class WholeFixTest extends CrowdedScenario {
     }
 
     @Test
-    void goAtALimitThatItsOptionFollowsGetsAHigherOne() throws IOException {
-        api(200, 256).withMemoryLimitIn("GOMEMLIMIT").start().use(254);
-        node.pass(16 * MINUTE);
+    void onlyAKillRaisesALimitThatGoFollows() throws IOException {
+        TestPod api = api(200, 256).withMemoryLimitIn("GOMEMLIMIT").startNow();
+        node.repeat(40 * 6, 10, () -> api.use(80 + node.second() / 14));
+        node.pass(20 * MINUTE);
+        assertEquals(List.of(), node.spans());
+        assertEquals(List.of(), node.agent.events);
+        assertExplains("api-0", "No problem found");
+
+        node.repeat(1, MINUTE, api::oomKill);
         assertExplains("api-0", "Fix Raise limits.memory from 256Mi to 512Mi");
         assertEquals(List.of("512Mi"), labelOfEachAlert("recommended"));
     }

@@ -99,10 +99,10 @@ class AdviceWithProblemsTest extends PodsFileScenario {
         assertTrue(lines("healthy").toString().matches(".*may be too high.*enough.*"), lines("healthy")::toString);
     }
 
-    /** With GOGC=off, a program fills any limit that its GOMEMLIMIT follows. So its use is no need, and the fix has an estimate. */
+    /** With GOGC=off, a program fills any limit that its GOMEMLIMIT follows. So its use is no need. */
     @ParameterizedTest
-    @CsvSource({"GOMEMLIMIT, 1Gi, 2Gi", "OTHER, 1152Mi, 1152Mi"})
-    void aFullLimitIsRaisedEvenIfGoFollowsIt(String variable, String byUse, String fix) throws IOException {
+    @CsvSource({"GOMEMLIMIT, 1Gi, false", "OTHER, 1152Mi, true"})
+    void aFullLimitIsRaisedUnlessGoFollowsIt(String variable, String byUse, boolean hasFix) throws IOException {
         changePods(
                 "\"name\": \"c\", \"resources\"",
                 "\"name\": \"c\", \"env\": [{\"name\": \"" + variable
@@ -112,8 +112,7 @@ class AdviceWithProblemsTest extends PodsFileScenario {
 
         String answer = ExplainText.of(PodSearch.explain(Diagnosed.of(sampler), "healthy"), 200);
         assertEquals(byUse, memory("healthy").get(1).recommended(), memory("healthy")::toString);
-        assertTrue(
-                answer.contains("Raise limits.memory from 1Gi to " + fix) && !answer.contains("GOMEMLIMIT="), answer);
+        assertEquals(hasFix, answer.contains("Raise limits.memory from 1Gi to " + (hasFix ? byUse : "")), answer);
     }
 
     /** A plugin would otherwise lower it by the needs of earlier days. */

@@ -15,9 +15,9 @@ public final class HeapSteps {
         return Math.min(heap.fittingLimit(), limit + Math.max(limit, 1L << 30));
     }
 
-    /** The share of a higher limit that leaves the usual room, but at least keeps the heap's size. */
+    /** The share of a higher limit that keeps the heap's size. A runtime fills a larger heap, and then needs a higher request. */
     public static long percent(Heap heap, long limit) {
-        return Math.max(100 * heap.fittingBytes(limit) / limit, (100 * heap.bytes() + limit - 1) / limit);
+        return (100 * heap.bytes() + limit - 1) / limit;
     }
 
     /** Doubles a full heap, but returns at most {@link #largest}. */

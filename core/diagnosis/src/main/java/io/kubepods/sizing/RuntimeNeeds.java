@@ -50,8 +50,7 @@ final class RuntimeNeeds {
             limit = heap.isFixed()
                     ? atLeast(limit, heap.fittingLimit(), MEMORY.limit(now), new Basis(Kind.WHOLE_HEAP, heap.bytes()))
                     : atLeast(limit, 2 * peakBytes, MEMORY.limit(now), new Basis(Kind.ROOM_TO_COLLECT));
-            // With GOGC=off, it fills whatever limit GOMEMLIMIT follows. Only a kill shows that it needs more.
-            if (heap.mayFollow(MEMORY.limit(now))) {
+            if (heap.fillsAnyLimit(MEMORY.limit(now))) {
                 request = request.withAmount(Math.min(request.amount(), MEMORY.limit(now)));
                 limit = limit.withAmount(Math.min(limit.amount(), MEMORY.limit(now)));
             }

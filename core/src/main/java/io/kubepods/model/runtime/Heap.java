@@ -63,6 +63,11 @@ public record Heap(long bytes, String option, boolean isFixed, long initialBytes
         return isPercentage() || (!isFixed && bytes <= limitBytes);
     }
 
+    /** True for a GOMEMLIMIT that follows the limit. With GOGC=off, Go fills any such limit, so its use shows no need. */
+    public boolean fillsAnyLimit(long limitBytes) {
+        return isWholeRuntime() && mayFollow(limitBytes);
+    }
+
     /** A memory limit that leaves the usual room beside this heap. */
     public long fittingLimit() {
         long beside = isWholeRuntime() ? bytes / 10 : Math.max(USUALLY_BESIDE, bytes / 3);

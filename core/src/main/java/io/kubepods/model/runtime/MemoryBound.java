@@ -17,10 +17,13 @@ public record MemoryBound(long bytes, String option, boolean isHeap) {
     /** Above this share of the limit, a few more threads or buffers cause a kill. */
     private static final double FULL = 0.98;
 
-    /** Returns null unless the program has a bound that fits below the limit, and is still within it. */
+    /** Returns null unless the program has a bound that fits below the limit or follows it, and is still within it. */
     public static @Nullable MemoryBound holding(
             @Nullable RuntimeFacts runtime, RuntimeSettings spec, long usedBytes, long limitBytes) {
         Heap heap = runtime == null || !runtime.isProven() ? null : runtime.heap();
+        if (heap != null && heap.fillsAnyLimit(limitBytes)) {
+            return usedBytes <= heap.bytes() + heap.bytes() / 25 ? of(heap) : null;
+        }
         MemoryBound bound = heap == null ? ofCache(spec) : of(heap);
         if (bound == null
                 || bound.bytes > MOST_OF_LIMIT * limitBytes

@@ -43,7 +43,7 @@ class KernelLabRuntimesLiveTest {
     @CsvSource(delimiter = '|', textBlock = """
             above-limit    | oom_killed     | grow to 2Gi, which exceeds the limit.*Raise limits.memory from 100Mi to 11\\d\\dMi
             direct-buffers | oom_killed     | At least 6[\\d.]+Mi of it were outside the heap
-            nine-tenths    | heap_too_large | grow to 460Mi.*to 624Mi.*also set -XX:MaxRAMPercentage=75.0
+            nine-tenths    | heap_too_large | grow to 460Mi.*to 624Mi.*also set -XX:MaxRAMPercentage=74.0
             three-quarters |                |
             small-heap     |                |
             full-heap      | heap_full      | its heap is full

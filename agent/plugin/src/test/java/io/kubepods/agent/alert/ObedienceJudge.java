@@ -153,8 +153,7 @@ final class ObedienceJudge {
         Spec first = user.specs.get(0);
         Spec last = user.spec();
         boolean isChosen = first.request() == first.limit() || last.request() == first.request();
-        int need = user.need.amountWith(last);
-        check(isChosen || last.request() <= 1.5 * need, "a request stays near the need", user.specs);
+        check(isChosen || last.request() <= 1.5 * user.need.amount(), "a request stays near the need", user.specs);
     }
 
     void checkEnd(List<Firing> alerts) {

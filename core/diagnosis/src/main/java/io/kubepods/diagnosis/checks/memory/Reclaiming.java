@@ -21,6 +21,7 @@ import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.Reclaim;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodMemoryLimit;
+import io.kubepods.model.runtime.Heap;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class Reclaiming implements Check {
     public static final String ID = "reclaiming";
 
-    public static final String IF_TOO_LARGE =
+    private static final String IF_TOO_LARGE =
             "If it reads more data than the node can cache, no limit may be enough. Then add the annotation "
                     + Pod.ACCEPT + ": " + ID + " to the pod template.";
+
+    private static final Step FIXED_GO_LIMIT = new Step.Advice(
+            "GOMEMLIMIT follows the limit, so Go can fill a higher limit too. Give it a fixed value, and keep limits.memory well above that.");
 
     static final Result NO_RATE = Result.unknown("rereading of files at a memory limit", "not watched long enough");
 
@@ -119,7 +123,7 @@ public final class Reclaiming implements Check {
 
     private static List<Step> raise(Facts facts, MemoryShortage shortage, boolean isOwn) {
         if (isOwn) {
-            return List.of(Raise.limit(Resource.MEMORY));
+            return List.of(isFilledByGo(facts.measured()) ? FIXED_GO_LIMIT : Raise.limit(Resource.MEMORY));
         }
         boolean isOwnNext = facts.spec().hasOwnMemoryLimit(facts.measured().container())
                 && shortage.isNear(shortage.reclaim().amounts().limit());
@@ -127,6 +131,13 @@ public final class Reclaiming implements Check {
         return isOwnNext
                 ? List.of(ofPod, new Step.Advice("Also raise the container's limits.memory."))
                 : List.of(ofPod);
+    }
+
+    private static boolean isFilledByGo(Measurements measured) {
+        Heap heap = measured.runtimeOrUnknown().heap();
+        Long limit = measured.memory().limitBytes();
+        Long anon = measured.memory().anonBytes();
+        return heap != null && limit != null && anon != null && heap.fillsAnyLimit(limit) && anon >= 0.8 * limit;
     }
 
     private static boolean causesThrottling(MemoryShortage shortage) {

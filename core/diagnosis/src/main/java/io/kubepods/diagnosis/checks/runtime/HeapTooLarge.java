@@ -21,7 +21,7 @@ public final class HeapTooLarge implements Check {
                         Scope.RUNNING_CONTAINER,
                         "The heap of a JVM, Node.js or .NET can grow above the memory limit, or too close to it. The limit must exceed a large heap by about 10 %, and a small heap by 17 % or more. Otherwise the container is OOM-killed before its heap is full. The problem is also reported if `GOMEMLIMIT` is above the limit."
                                 + " If a JVM seems to have sized its heap by the node's memory, the problem is reported as a suspicion.",
-                        "Raise `limits.memory`. If the heap is a percentage of the limit, also set the percentage that the message names. The heap keeps at least its size.")
+                        "Raise `limits.memory`. If the heap is a percentage of the limit, also set the percentage that the message names. The heap keeps its size.")
                 .with(Trait.MAY_BE_UNPROVEN);
     }
 

@@ -54,6 +54,19 @@ class ReclaimingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            false | 45Mi | …it uses 47Mi. GOMEMLIMIT follows the limit, so Go can fill a higher limit too…
+            false | 9Mi  | …Raise its limits.memory…
+            true  | 45Mi | …Raise its limits.memory…
+            """)
+    void aLimitThatGoFillsIsNotRaised(boolean isFixed, String anon, String expected) {
+        String go = "memory.limitBytes=48Mi memory.anonBytes=%s ~option=GOMEMLIMIT ~bytes=48Mi ~isFixed=%b"
+                .formatted(anon, isFixed)
+                .replace("~", "running.0.runtime.heap.");
+        assertVerdict(expected, verdict(new Reclaiming(), "app mem=/48Mi", facts(REREADS + "own=9000 " + go)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             cpu.cores=0.1 cpu.own.share=0.9 | 66 …adds to the throttling…
             cpu.cores=2 cpu.own.share=0.9   | 35 …it uses 47Mi. Raise its limits.memory. If it reads more…
             cpu.cores=0.1 cpu.own.share=0   | 35 …it uses 47Mi. Raise its limits.memory. If it reads more…
