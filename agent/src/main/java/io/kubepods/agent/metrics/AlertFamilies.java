@@ -10,12 +10,16 @@ import io.kubepods.alert.AlertLabels;
 import io.kubepods.alert.OpenAlert;
 import io.kubepods.alert.ValueToSet;
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.checks.ends.LargestPart;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.Owner;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -44,7 +48,22 @@ final class AlertFamilies {
                 .help(
                         "CPU request or limit to set now, for the alert with the same labels. The value is +Inf if the limit is too low, but the node cannot spare more.");
         addLabels(all, podLabels);
+        all.add(
+                        "kubepods_alert_memory_part_bytes",
+                        alert -> alert.largestPart() == null
+                                ? Double.NaN
+                                : alert.largestPart().bytes())
+                .help(
+                        "Largest part of the memory at the alert's last OOM kill, unless that was the killed process. The label 'part' is shmem or other_processes, and 'processes' is their least number.");
+        addLabels(all, podLabels);
+        all.text("part", each -> ofPart(each, part -> part.kind().name().toLowerCase(Locale.ROOT)))
+                .text("processes", each -> ofPart(each, part -> Objects.toString(part.processes(), "")));
         return all.toList();
+    }
+
+    private static String ofPart(OpenAlert alert, Function<LargestPart, String> label) {
+        LargestPart part = alert.largestPart();
+        return part == null ? "" : label.apply(part);
     }
 
     private static double toSet(Resource resource, OpenAlert alert) {

@@ -248,8 +248,8 @@ class OomAlertsTest extends EndsNode {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, cache", "false, ''"})
-    void anAlertNeverHasTheIdOfAContainer(boolean isNamedInTime, String container) throws IOException {
+    @ValueSource(booleans = {true, false})
+    void anAlertNeverHasTheIdOfAContainer(boolean isNamedInTime) throws IOException {
         runTwoContainers();
         Pod running = pod(2, "", TWO, mains(running("main", 2), running("cache", 3)));
         pods = new ApiPods(this::nanos);
@@ -266,7 +266,7 @@ class OomAlertsTest extends EndsNode {
         pods.put(killed);
         scrapeFor(200);
 
-        assertEquals(Set.of("oom shop/p2/" + container + " oom_killed container_limit 64Mi"), alerts);
+        assertEquals(Set.of(CACHE_AT_ITS_LIMIT), alerts);
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.kubepods.alert;
 import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
+import io.kubepods.diagnosis.checks.ends.LargestPart;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Something that may open an alert. */
 public sealed interface Harm {
@@ -76,6 +78,7 @@ public sealed interface Harm {
             SpecLimits limits,
             long id,
             Instant time,
-            boolean hasNoRoom)
+            boolean hasNoRoom,
+            @Nullable LargestPart largestPart)
             implements Harm {}
 }

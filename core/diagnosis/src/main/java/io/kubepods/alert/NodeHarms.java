@@ -28,7 +28,7 @@ public final class NodeHarms {
 
     /** The alert about a bug in the diagnosis. It needs no state machine, because the bug may be in one. */
     public static final OpenAlert DIAGNOSIS_FAILED =
-            new OpenAlert(AlertLabels.ofNode(Alert.AGENT_IMPAIRED, "diagnosis_failed", ""), 1, ValueToSet.NONE);
+            new OpenAlert(AlertLabels.ofNode(Alert.AGENT_IMPAIRED, "diagnosis_failed", ""), 1, ValueToSet.NONE, null);
 
     /** @param impairments the values of the label {@code problem} */
     public static List<Harm> of(NodeState node, List<Termination> kills, Collection<String> impairments) {
@@ -66,7 +66,8 @@ public final class NodeHarms {
                 SpecLimits.NONE,
                 requireNonNull(kill.id()),
                 kill.time(),
-                false);
+                false,
+                null);
     }
 
     /** Returns the pod, workload or service that has clearly taken the node's memory; null if there is none. */

@@ -13,6 +13,7 @@ import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.diagnosis.Trigger;
+import io.kubepods.diagnosis.checks.ends.LargestPart;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.ends.oom.OomCause;
@@ -25,6 +26,7 @@ import io.kubepods.measure.Clients;
 import io.kubepods.measure.Known;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.model.kubelet.OomScoreAdj;
 import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
@@ -43,9 +45,10 @@ import org.jspecify.annotations.Nullable;
  * Turns the problems of one pod into harms.
  *
  * @param pod null if the API does not have it
+ * @param nodeMemory in bytes; negative if it is unknown
  */
 public record PodHarms(
-        String uid, String namespace, String name, @Nullable Pod pod, Instant now) {
+        String uid, String namespace, String name, @Nullable Pod pod, long nodeMemory, Instant now) {
 
     /** @param addValues puts the recommended values into a problem's fix */
     public List<Harm> of(List<Problem> problems, List<EndProblems.Judged> ends, UnaryOperator<Problem> addValues) {
@@ -138,8 +141,17 @@ public record PodHarms(
                 isLeak,
                 trigger.alert() == Alert.EVICTED ? NodeHarms.culprit(end) : null);
         int severity = (int) Math.ceil(judged.severity());
+        int adjustment = OomScoreAdj.of(spec(), spec().container(end.container()), Math.max(1, nodeMemory));
         return new Harm.Ended(
-                trigger, labels, uid, severity, limits, requireNonNull(end.id()), end.time(), hasNoRoom(valued));
+                trigger,
+                labels,
+                uid,
+                severity,
+                limits,
+                requireNonNull(end.id()),
+                end.time(),
+                hasNoRoom(valued),
+                LargestPart.of(end, adjustment));
     }
 
     /** The kubelet alternates between two reasons for a failed pull, which would give replicas two alerts. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Trigger;
+import io.kubepods.diagnosis.checks.ends.LargestPart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,6 +45,12 @@ final class TerminationAlert implements AlertMachine {
     private Instant closesAt = Instant.EPOCH;
 
     private ValueToSet toSet = ValueToSet.NONE;
+
+    /** Of the newest termination. It is not saved, because the record has it. */
+    private @Nullable LargestPart largestPart;
+
+    /** True until the first termination after a restart. A newer agent may find a value that the alert lacks, but its labels would repeat the message. */
+    private boolean isRestored;
 
     /** The labels from when the alert last opened. */
     private @Nullable AlertLabels labels;
@@ -114,11 +121,11 @@ final class TerminationAlert implements AlertMachine {
                 count(harm);
                 hasNews |= !harm.time().isBefore(since);
             }
-            // An alert without a container's name takes no value, because a user could set it on another container.
-            if (labels == null || !labels.isNamedBy(harm.labels())) {
-                labels = labels == null ? null : labels.completedBy(harm.labels());
+            if (labels != null && mayTakeValue(labels, harm)) {
+                labels = labels.completedBy(harm.labels());
                 toSet = toSet.update(harm.valueToSet());
             }
+            largestPart = harm.largestPart();
         }
         if (hasNews) {
             state = isOpen() ? State.UNSCRAPED : State.PENDING;
@@ -131,7 +138,15 @@ final class TerminationAlert implements AlertMachine {
         }
     }
 
+    /** An alert without a container's name takes no value for one, because a user could set it on another container. */
+    private boolean mayTakeValue(AlertLabels opened, Harm.Ended harm) {
+        boolean lacksName =
+                opened.container().isEmpty() && !harm.labels().container().isEmpty();
+        return !opened.recommended().isEmpty() || !(lacksName || isRestored);
+    }
+
     private void count(Harm.Ended harm) {
+        isRestored = false;
         boolean isAtOtherLimit = isOpen()
                 && !harm.limits().resource().isEmpty()
                 && series().labels().cause().equals(harm.labels().cause())
@@ -246,7 +261,7 @@ final class TerminationAlert implements AlertMachine {
 
     @Override
     public OpenAlert series() {
-        return new OpenAlert(requireNonNull(labels), tally.count(), toSet);
+        return new OpenAlert(requireNonNull(labels), tally.count(), toSet, largestPart);
     }
 
     @Override
@@ -314,6 +329,7 @@ final class TerminationAlert implements AlertMachine {
         } else if (state.equals(State.PENDING.name())) {
             restored.state = State.PENDING;
         }
+        restored.isRestored = restored.isOpen();
         restored.podUid = saved.podUid();
         restored.labels = saved.labels();
         restored.toSet = saved.currentValue();

@@ -48,7 +48,6 @@ public final class Advisor {
 
     private final EndedInstances ended = new EndedInstances();
     private final KnownKills kills;
-    private final TerminationLog terminations;
 
     /** The running containers of jobs. */
     private final List<ContainerState> jobs = new ArrayList<>();
@@ -90,7 +89,6 @@ public final class Advisor {
         this.source = source;
         sharing = new CpuSharing(model, thresholds, acceptsThrottling);
         this.reader = new NeedsReader(model, reader, runtimes, thresholds, sharing);
-        this.terminations = terminations;
         kills = new KnownKills(model, terminations);
     }
 
@@ -155,7 +153,7 @@ public final class Advisor {
 
     /** Computes all values once a minute and after a kill. In between, it computes those of the pods that have changed. */
     public void update(long now) {
-        List<OomIncident> incidents = terminations.incidents();
+        List<OomIncident> incidents = kills.find();
         int enough = countObserved(model.shownContainers());
         boolean isDue = now - updatedAt >= UsageObserver.MINUTE_NANOS || !incidents.equals(ooms);
         int growingNow = countGrowing(model.shownContainers());
@@ -208,7 +206,8 @@ public final class Advisor {
         PodSpec spec = pod == null ? PodSpec.NONE : pod.info().spec();
         Optional<PodRecommendation> advice = recommendations.stream()
                 .filter(each -> each.pod().equals(name) && each.namespace().equals(namespace))
-                .findFirst();
+                .findFirst()
+                .or(() -> ofKilledRun(pod));
         Fix fix = advice.flatMap(each -> Fix.from(each, field, spec)).orElse(null);
         if (fix == null && pod != null && estimate != Estimate.NONE && Fix.canEstimate(field, spec)) {
             long promised = advice.map(each -> each.addedBeside(field)).orElse(0L);
@@ -222,6 +221,15 @@ public final class Advisor {
             return Fix.without(advice.map(each -> whyNoRaise(each, field)).orElse(Fix.Status.NOT_YET));
         }
         return pod == null ? fix : fix.on(model.node(), field.resource(), pod);
+    }
+
+    /** Only one run of a job has a recommendation, but each kill needs a value. */
+    private Optional<PodRecommendation> ofKilledRun(@Nullable Pod pod) {
+        if (pod == null || !isJob(pod) || !kills.hasAny(pod)) {
+            return Optional.empty();
+        }
+        Inputs inputs = new Inputs(pod, List.of(), 0, 0, List.of(), List.of());
+        return Optional.ofNullable(new PodAdvisor(model, reader, kills, room, sharing).recommend(inputs, updatedAt));
     }
 
     private Fix.Status whyNoRaise(PodRecommendation advice, Field field) {

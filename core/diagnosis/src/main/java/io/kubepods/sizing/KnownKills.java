@@ -1,6 +1,7 @@
 package io.kubepods.sizing;
 
 import static io.kubepods.model.kubelet.Quantities.ABSENT;
+import static java.util.Objects.requireNonNull;
 
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
@@ -41,6 +42,18 @@ final class KnownKills {
     KnownKills(NodeModel model, TerminationLog terminations) {
         this.model = model;
         this.terminations = terminations;
+    }
+
+    /** The counted kills. Without the kernel log, only the pod's status may show which container was killed at its limit. */
+    List<OomIncident> find() {
+        return terminations.kills().stream().map(KnownKills::withContainer).toList();
+    }
+
+    private static OomIncident withContainer(Termination kill) {
+        OomIncident oom = requireNonNull(kill.oom());
+        return oom.container().isEmpty() && oom.cause() == OomCause.CONTAINER_LIMIT
+                ? oom.withContainer(kill.container())
+                : oom;
     }
 
     /** Call before a round that computes all recommendations. */

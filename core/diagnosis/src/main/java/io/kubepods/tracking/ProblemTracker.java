@@ -203,6 +203,7 @@ public final class ProblemTracker {
                 named.map(Termination::namespace).orElse(subject.namespace),
                 named.map(Termination::pod).orElse(subject.name),
                 pods.apply(subject.uid),
+                node.model().node().memory().total(),
                 time);
         return node.harms(harms, problems);
     }

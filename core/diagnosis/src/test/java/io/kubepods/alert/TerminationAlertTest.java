@@ -55,7 +55,8 @@ class TerminationAlertTest {
                         SpecLimits.NONE,
                         10L * minute + kill,
                         now,
-                        false));
+                        false,
+                        null));
             }
             if (event == 'C') {
                 harms.clear();
@@ -88,7 +89,8 @@ class TerminationAlertTest {
     void aPendingAlertIsForgottenWhenItsPodAndItsRecordsAreGone() {
         PodStatus deleted = new PodStatus(null, true, false);
         TerminationAlert alert = new TerminationAlert(new AlertKey(Alert.OOM, "", "", "", ""));
-        Harm.Ended first = new Harm.Ended(Trigger.at(Alert.OOM, 3), LABELS, "", 50, SpecLimits.NONE, 1, START, false);
+        Harm.Ended first =
+                new Harm.Ended(Trigger.at(Alert.OOM, 3), LABELS, "", 50, SpecLimits.NONE, 1, START, false, null);
         alert.update(List.of(first), PodStatus.NONE, START, START);
         assertFalse(alert.canBeForgotten(deleted, START));
 

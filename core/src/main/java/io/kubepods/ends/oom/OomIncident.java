@@ -69,6 +69,23 @@ public record OomIncident(
                 laterCause);
     }
 
+    public OomIncident withContainer(String name) {
+        return new OomIncident(
+                time,
+                namespace,
+                pod,
+                podUid,
+                name,
+                containerId,
+                cause,
+                kills,
+                limitBytes,
+                limitSource,
+                unattributedBytes,
+                victim,
+                laterCause);
+    }
+
     /** For a container whose limit no agent has read. */
     public OomIncident withLimit(long bytes) {
         return new OomIncident(

@@ -8,6 +8,7 @@ import io.kubepods.ends.oom.OomRecords;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.history.Timeline;
 import io.kubepods.model.Gaps;
+import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.PodSpec;
@@ -127,10 +128,26 @@ final class KillRecords implements OomRecords {
             if (now - since < NAMING_NANOS) {
                 stillWaiting.put(id, since);
             } else {
-                recorder.record(end.toBuilder().kill(KillState.SETTLED));
+                recorder.record(namedByLimit(end).kill(KillState.SETTLED));
             }
         }
         waitingSince = stillWaiting;
+    }
+
+    /** The kubelet reports no container until it has started all of the pod. But if only one has the limit that was hit, the spec names it. */
+    private Termination.Builder namedByLimit(Termination end) {
+        OomIncident oom = requireNonNull(end.oom());
+        Pod pod = pods.find(oom.podUid());
+        PodSpec spec = pod == null ? PodSpec.NONE : pod.info().spec();
+        List<ContainerSpec> withLimit = spec.allContainers()
+                .filter(each -> Recovery.compare(each.limits().memoryBytes(), oom) == 0)
+                .toList();
+        boolean isProven = oom.cause() == OomCause.CONTAINER_LIMIT
+                && Value.isNumber(oom.limitBytes())
+                && spec.resize() == Resize.NONE
+                && !pods.isOutdated()
+                && withLimit.size() == 1;
+        return isProven ? described(end, oom.withContainer(withLimit.get(0).name())) : end.toBuilder();
     }
 
     /** Older agents have saved incidents and terminations without a link, so each incident takes one termination that has the same facts. */

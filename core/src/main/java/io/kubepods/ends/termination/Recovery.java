@@ -195,7 +195,7 @@ public final class Recovery {
         return limit <= 0 ? 1 : Long.compare(limit, Math.round(Resource.CORE * own.limitCores()));
     }
 
-    private static int compare(long limit, OomIncident oom) {
+    static int compare(long limit, OomIncident oom) {
         return limit <= 0 ? 1 : Long.signum((limit - oom.limitBytes()) / LARGEST_PAGE);
     }
 }

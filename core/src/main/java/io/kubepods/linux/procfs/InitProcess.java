@@ -61,6 +61,11 @@ public final class InitProcess {
         return command.startsWith("runc:[") || command.startsWith("youki:[");
     }
 
+    /** True for gVisor's processes. runsc starts them from /proc/self/exe. */
+    public static boolean isOfGvisor(String command) {
+        return command.equals("exe") || command.startsWith("runsc");
+    }
+
     /** True if it is time to search its container again. The process may have moved to another cgroup. */
     public boolean isSearchDue(long now) {
         return search.isDue(Recheck.FIVE_MINUTES, now);

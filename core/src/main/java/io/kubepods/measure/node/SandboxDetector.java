@@ -89,8 +89,7 @@ final class SandboxDetector {
         InitProcess init = container.init();
         return init != null
                 && (init.command().equals("pause")
-                        || init.command().equals("exe")
-                        || init.command().startsWith("runsc")
+                        || InitProcess.isOfGvisor(init.command())
                         || (isCrio(container) && init.command().equals("pod")));
     }
 

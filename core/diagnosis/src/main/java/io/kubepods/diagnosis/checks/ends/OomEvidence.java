@@ -10,7 +10,6 @@ import io.kubepods.diagnosis.checks.memory.MemoryHigh;
 import io.kubepods.diagnosis.checks.memory.NodeMemoryShort;
 import io.kubepods.diagnosis.checks.memory.Reclaiming;
 import io.kubepods.diagnosis.checks.runtime.HeapTooLarge;
-import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.oom.log.OomKill;
 import io.kubepods.ends.oom.log.OomMemory;
@@ -61,14 +60,11 @@ final class OomEvidence {
     private static String heldByOthers(OomIncident oom) {
         OomKill victim = oom.victim();
         OomMemory memory = victim == null ? null : victim.memory();
-        if (victim == null
-                || memory == null
-                || oom.cause() != OomCause.CONTAINER_LIMIT
-                || !Value.isNumber(victim.anonRss())) {
+        if (memory == null) {
             return "";
         }
         boolean isMostlyAnonymous = memory.usage() > 0 && memory.anon() >= memory.usage() / 2;
-        return isMostlyAnonymous && victim.anonRss() < memory.anon() / 10
+        return isMostlyAnonymous && OomParts.ofOtherProcesses(oom) > 0.9 * memory.anon()
                 ? "Other processes of the container held the memory: workers, exec probes, hooks or kubectl exec."
                 : "";
     }

@@ -40,18 +40,13 @@ final class OomParts {
     /** Changes the advice if such a part took much of the limit of a container or pod. */
     static void explain(Problem.Builder problem, Termination end, OomIncident oom) {
         long limit = oom.limitBytes();
-        boolean isOwnLimit = oom.cause() == OomCause.CONTAINER_LIMIT || oom.cause() == OomCause.POD_LIMIT;
-        if (!isOwnLimit || !Value.isNumber(limit) || limit == 0) {
+        if (!isAtOwnLimit(oom)) {
             return;
         }
         OomKill victim = oom.victim();
         OomMemory memory = victim == null ? null : victim.memory();
-        Limits before = end.measurements().stream()
-                .map(Measurements::limitsOrUnknown)
-                .findFirst()
-                .orElse(Limits.UNKNOWN);
-        long unwritten = memory == null ? requireNonNullElse(before.unwrittenBytes(), 0L) : memory.unwritten();
-        long shmem = memory == null ? requireNonNullElse(before.shmemBytes(), 0L) : memory.shmem();
+        long unwritten = memory == null ? requireNonNullElse(before(end).unwrittenBytes(), 0L) : memory.unwritten();
+        long shmem = shmem(end, memory);
 
         if (unwritten >= limit / 2) {
             if (memory == null) {
@@ -66,10 +61,44 @@ final class OomParts {
         } else if (shmem >= limit / 3) {
             problem.evidence(
                     memory == null ? "Just before, it had " + bytes(shmem) + " of tmpfs files and shared memory." : "");
-            // A database's buffers are shmem too.
-            boolean isMapped = victim != null && victim.shmemRss() >= shmem / 2;
-            blameFiles(problem, requireNonNullElse(end.memoryVolumes(), List.of()), isMapped, oom);
+            blameFiles(problem, requireNonNullElse(end.memoryVolumes(), List.of()), isMapped(shmem, victim), oom);
         }
+    }
+
+    static boolean isAtOwnLimit(OomIncident oom) {
+        return (oom.cause() == OomCause.CONTAINER_LIMIT || oom.cause() == OomCause.POD_LIMIT)
+                && Value.isNumber(oom.limitBytes())
+                && oom.limitBytes() > 0;
+    }
+
+    private static Limits before(Termination end) {
+        return end.measurements().stream()
+                .map(Measurements::limitsOrUnknown)
+                .findFirst()
+                .orElse(Limits.UNKNOWN);
+    }
+
+    /** Without the kernel log, it is the last amount that was read. Returns 0 if it is unknown. */
+    static long shmem(Termination end, @Nullable OomMemory memory) {
+        return memory == null ? requireNonNullElse(before(end).shmemBytes(), 0L) : Math.max(0, memory.shmem());
+    }
+
+    /** A database's buffers and the heap of ZGC are shmem too. */
+    static boolean isMapped(long shmem, @Nullable OomKill victim) {
+        return victim != null && victim.shmemRss() >= shmem / 2;
+    }
+
+    /** The anonymous memory of the container's other processes; 0 if it is unknown. */
+    static long ofOtherProcesses(OomIncident oom) {
+        OomKill victim = oom.victim();
+        OomMemory memory = victim == null ? null : victim.memory();
+        if (victim == null
+                || memory == null
+                || oom.cause() != OomCause.CONTAINER_LIMIT
+                || !Value.isNumber(victim.anonRss())) {
+            return 0;
+        }
+        return Math.max(memory.anon(), victim.anonRss()) - victim.anonRss();
     }
 
     /** The kernel does not count shmem by file system, so the volume is only a suspicion. */

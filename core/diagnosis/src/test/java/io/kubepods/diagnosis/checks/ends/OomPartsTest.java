@@ -48,6 +48,31 @@ class OomPartsTest {
         FactsText.assertVerdict(verdict, kill("oom.cause=CONTAINER_LIMIT, oom.limitBytes=512Mi, " + facts));
     }
 
+    /** The container has started with an oom_score_adj of 900. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ~anon=500Mi, !anonRss=490Mi                                                |
+            ~anon=500Mi, !anonRss=25Mi                                                 | OTHER_PROCESSES 475 19
+            ~anon=500Mi, !anonRss=25Mi, !fileRss=25Mi                                  | OTHER_PROCESSES 475 10
+            ~anon=500Mi, !anonRss=25Mi, !oomScoreAdj=1000                              | OTHER_PROCESSES 475 6
+            ~anon=500Mi, !anonRss=200Mi, !fileRss=100Mi                                | OTHER_PROCESSES 300 null
+            ~anon=100Mi, !anonRss=5Mi, ~sockets=400Mi                                  |
+            ~anon=150Mi, !anonRss=140Mi, ~shmem=352Mi                                  | SHMEM 352 null
+            ~anon=300Mi, !anonRss=150Mi, ~shmem=200Mi                                  | SHMEM 200 null
+            ~anon=300Mi, !anonRss=290Mi, ~shmem=200Mi                                  |
+            ~anon=10Mi, !anonRss=9Mi, ~shmem=100Mi, ~kernel=400Mi                      |
+            ~anon=10Mi, !anonRss=9Mi, ~shmem=500Mi, !shmemRss=400Mi                    |
+            ~anon=10Mi, !anonRss=9Mi, ~shmem=500Mi, !command=exe                       |
+            limits.shmemBytes=352Mi                                                    | SHMEM 352 null
+            limits.shmemBytes=200Mi                                                    |
+            """)
+    void theLargestPartIsNamedUnlessItIsTheKilledProcess(String facts, String expected) {
+        String kill = "cause=OOM, oom.cause=CONTAINER_LIMIT, oom.container=app, oom.limitBytes=512Mi, ";
+        LargestPart part = LargestPart.of(
+                FactsText.end(kill + facts.replace("~", "!memory.").replace("!", "oom.victim.")), 900);
+        assertEquals(expected, part == null ? null : part.kind() + " " + (part.bytes() >> 20) + " " + part.processes());
+    }
+
     /** Also if the kernel's numbers are missing or contradict each other. */
     @Test
     void thePartsAddUpInEverySentence() {
