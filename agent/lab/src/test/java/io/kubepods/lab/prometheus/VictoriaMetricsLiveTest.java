@@ -79,6 +79,7 @@ class VictoriaMetricsLiveTest {
             server.await("vector(1)", 1);
             store(server, """
         kubepods_alert{alert="oom",cause="inner_limit",%1$s} 1 %2$d
+        kubepods_alert_memory_part_bytes{alert="oom",part="shmem",%1$s} 5905580032 %2$d
         kubepods_alert_recommended_cores{alert="throttled",setting="limits.cpu",limit="6",%1$s} +Inf %2$d
         kubepods_alert{alert="pod_down",%1$s} 1 %2$d
         kubepods_alert{alert="reclaiming",problem="reclaiming",%1$s} 1 %2$d
@@ -87,17 +88,17 @@ class VictoriaMetricsLiveTest {
         """.formatted(
                             "namespace=\"shop\",workload_kind=\"Deployment\",workload=\"web\",container=\"main\"",
                             System.currentTimeMillis() - 60_000));
-            server.await("count(last_over_time({alert!=''}[5m]))", 6);
+            server.await("count(last_over_time({alert!=''}[5m]))", 7);
             ruler = alertmanager.startVmalert(directory, Rules.WORKLOADS, server.url(), 1);
             Map<String, String> missing = new HashMap<>(Map.of(
                     "KubepodsOom",
-                    "at a memory limit (inner_limit). Run:",
+                    "at a memory limit (inner_limit). Tmpfs or shared memory held 5.5GiB. Run:",
                     "KubepodsThrottledTooLong",
                     "so add replicas",
                     "KubepodsPodDown",
                     "one pod is affected. Run:",
                     "KubepodsReclaiming",
-                    "at a limit. If",
+                    "at a limit. Run:",
                     "KubepodsNodeOom",
                     "It killed shop/web-0."));
             while (!missing.isEmpty()) {
