@@ -324,24 +324,25 @@ spec:
             cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index
             $labels "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} One of the pods is {{ .Labels.pod }}.{{
-            end }}{{ end }} {{- range printf `topk(1, last_over_time(kubepods_alert_memory_part_bytes{cluster=%q,
+            end }}{{ end }} {{- if $labels.leak }} Its memory was still growing.{{ end
+            }} {{- range printf `topk(1, last_over_time(kubepods_alert_memory_part_bytes{cluster=%q,
             namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels
             "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} {{ if eq .Labels.part "shmem" }}Tmpfs or
             shared memory held {{ .Value | humanize1024 }}B{{ else }}{{ with .Labels.processes
             }}At least {{ . }} other{{ else }}Other{{ end }} processes held most of the
-            memory{{ end }}.{{ end }} {{- if $labels.leak }} Its memory was still growing.{{
-            end }} {{- if $labels.option }} Set {{ $labels.option }}. {{- else if gt $value
-            0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end
-            }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit }}, and {{
-            . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option
-            }} With the new limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index
-            $labels "setting") }} The command shows whether more limits must rise.{{ end
-            }} {{- else if $labels.no_room }} The node is too small for a higher memory
-            limit. Use larger nodes, or let the program use less.{{ end }} Run: kubectl
-            kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print
-            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
+            memory{{ end }}.{{ end }} {{- if $labels.option }} Set {{ $labels.option }}.
+            {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also
+            }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit
+            }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{
+            with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+            {{- if match "^spec" (index $labels "setting") }} The command shows whether
+            more limits must rise.{{ end }} {{- else if $labels.no_room }} The node is
+            too small for a higher memory limit. Use larger nodes, or let the program
+            use less.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{
+            else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since
+            1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind
@@ -365,24 +366,25 @@ spec:
         annotations:
           description: 'It was killed at least three times at {{ if match "^spec" (index
             $labels "setting") }}the pod''s{{ else }}a{{ end }} memory limit{{ with $labels.limit
-            }} of {{ . }}{{ end }} ({{ $labels.cause }}). {{- range printf `topk(1, last_over_time(kubepods_alert_memory_part_bytes{cluster=%q,
+            }} of {{ . }}{{ end }} ({{ $labels.cause }}). {{- if $labels.leak }} Its memory
+            was still growing.{{ end }} {{- range printf `topk(1, last_over_time(kubepods_alert_memory_part_bytes{cluster=%q,
             namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels
             "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} {{ if eq .Labels.part "shmem" }}Tmpfs or
             shared memory held {{ .Value | humanize1024 }}B{{ else }}{{ with .Labels.processes
             }}At least {{ . }} other{{ else }}Other{{ end }} processes held most of the
-            memory{{ end }}.{{ end }} {{- if $labels.leak }} Its memory was still growing.{{
-            end }} {{- if $labels.option }} Set {{ $labels.option }}. {{- else if gt $value
-            0.0 }} Raise {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end
-            }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit }}, and {{
-            . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{ with $labels.also_option
-            }} With the new limit, also set {{ . }}.{{ end }} {{- if match "^spec" (index
-            $labels "setting") }} The command shows whether more limits must rise.{{ end
-            }} {{- else if $labels.no_room }} The node is too small for a higher memory
-            limit. Use larger nodes, or let the program use less.{{ end }} Run: kubectl
-            kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print
-            $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]"
-            "" }}{{ end }} -n {{ $labels.namespace }} --since 1d'
+            memory{{ end }}.{{ end }} {{- if $labels.option }} Set {{ $labels.option }}.
+            {{- else if gt $value 0.0 }} Raise {{ $labels.setting }}{{ with $labels.also
+            }} and {{ . }}{{ end }} to {{ printf "%.0f" $value }}Mi {{- with $labels.to_old_limit
+            }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}.{{
+            with $labels.also_option }} With the new limit, also set {{ . }}.{{ end }}
+            {{- if match "^spec" (index $labels "setting") }} The command shows whether
+            more limits must rise.{{ end }} {{- else if $labels.no_room }} The node is
+            too small for a higher memory limit. Use larger nodes, or let the program
+            use less.{{ end }} Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{
+            else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll
+            "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since
+            1d'
           runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
           summary: '{{ with $labels.container }}Container {{ . }} of {{ end }}{{ if eq
             $labels.workload "*" }}batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind

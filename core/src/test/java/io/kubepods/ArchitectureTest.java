@@ -27,7 +27,7 @@ class ArchitectureTest {
         Layers.check(CORE, STAGES.stream().map(name -> name + "..").toList());
     }
 
-    /** They get numbers and a time. Only readers and schedules know when and how a file is read. */
+    /** They get numbers and a time. Only readers know when and how a file is read. */
     @Test
     void stateAndAccountingUseNoReader() {
         String state =
@@ -44,7 +44,7 @@ class ArchitectureTest {
                 .resideInAnyPackage("io.kubepods.measure.readers..", "io.kubepods.linux.kernel..")
                 .orShould()
                 .dependOnClassesThat()
-                .haveNameMatching(".*(Reader|Sampler|Schedule|Track|CgroupTree|NestedCgroups)(\\$.*)?")
+                .haveNameMatching(".*(Reader|Sampler|Track|CgroupTree|NestedCgroups)(\\$.*)?")
                 .check(CORE);
     }
 

@@ -67,7 +67,7 @@ public final class WorkingSetPeaks {
     /** Call before the model forgets the cgroup. */
     void removed(Cgroup cgroup, long now) {
         ContainerState container = model.containerOf(cgroup);
-        if (container != null && container.isShown()) {
+        if (container != null && counts(container)) {
             forgetOld(now);
             RecentPeak peak = container.workingSetPeak().recent();
             ended.add(
@@ -92,14 +92,17 @@ public final class WorkingSetPeaks {
     List<Peak> update(long now) {
         forgetOld(now);
         exported.forEach(peak -> peak.bytes = Value.ABSENT);
-        for (ContainerState container : model.shownContainers()) {
-            add(nameOf(container), container.workingSetPeak().recent().highest(now));
+        for (ContainerState container : model.containers()) {
+            if (counts(container)) {
+                add(nameOf(container), container.workingSetPeak().recent().highest(now));
+            }
         }
         ended.forEach(each -> addEnded(each, now));
         terminations.log().kills().forEach(this::addKill);
 
         boolean hasLostSeries = byName.values().removeIf(peak -> peak.bytes == Value.ABSENT);
-        if (hasLostSeries || byName.size() != exported.size()) {
+        boolean hasNewSeries = byName.size() > exported.size();
+        if (hasLostSeries || hasNewSeries) {
             exported = List.copyOf(byName.values());
         }
         return exported;
@@ -131,6 +134,11 @@ public final class WorkingSetPeaks {
             Peak peak = byName.computeIfAbsent(name, Peak::new);
             peak.bytes = Math.max(peak.bytes, bytes);
         }
+    }
+
+    /** A replaced instance gets no new values, but its last ones still count. */
+    private static boolean counts(ContainerState container) {
+        return container.isShown() || container.isReplaced();
     }
 
     private static Name nameOf(ContainerState container) {

@@ -21,6 +21,7 @@ final class PodDashboard {
     private static final String WORKING_SET = "kubepods_container_memory_working_set_bytes{@}";
     private static final String CPU_USE = "rate(kubepods_container_cpu_usage_seconds_total{@}[3m])";
     private static final String RATIO = "kubepods_container_cpu_throttle_ratio{@}";
+    private static final String RATIO_BY_POD = "kubepods_container_cpu_throttle_ratio_by_pod{@}";
     private static final String MEMORY_PEAK = "kubepods_container_memory_working_set_max_bytes{@}";
     private static final String MEMORY_LIMIT = "kubepods_container_memory_limit_bytes{@}";
     private static final String ONLY_LEAN = " The profile essential has no requests.";
@@ -49,9 +50,7 @@ final class PodDashboard {
                     Unit.SHARE,
                     "The share of throttled periods in the last minute. A container without a CPU limit or without work has no line.",
                     line("{{container}}", highest(peak(RATIO))),
-                    line(
-                            "{{container}}, by the pod's limit",
-                            highest(peak("kubepods_container_cpu_throttle_ratio_by_pod{@}"))))
+                    line("{{container}}, by the pod's limit", highest(peak(RATIO_BY_POD))))
             .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
 
     private static final Graph DELAY = Graph.of(
@@ -104,7 +103,10 @@ final class PodDashboard {
           max_over_time(%s[$__range])
           / max_over_time(%s[$__range]))""".formatted(MEMORY_PEAK, MEMORY_LIMIT))
                             .width(90),
-                    value("Throttled", Unit.SHARE, "max by (@node, pod) (max_over_time(" + RATIO + "[$__range]))")
+                    value("Throttled", Unit.SHARE, """
+                            max by (@node, pod) (
+                            max_over_time(%s[$__range])
+                            or label_replace(max_over_time(%s[$__range]), "limit", "pod", "", ""))""".formatted(RATIO, RATIO_BY_POD))
                             .width(90))
             .sorted(Table.Order.LOWEST_FIRST_THEN_HIGHEST);
 

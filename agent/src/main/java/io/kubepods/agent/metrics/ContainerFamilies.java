@@ -40,7 +40,7 @@ final class ContainerFamilies {
             .amount("kubepods_container_memory_working_set_max_bytes", WorkingSetPeaks.Peak::bytes)
             .help(
                     "Highest working set of the container in the last 70 s, from a read in each tick (1 s by default). After an OOM kill at the container's own limit, it is that limit."
-                            + " It spans restarts, and stays for 70 s after the container has ended.")
+                            + " It spans restarts of the container, and stays for 70 s after the container has ended.")
             .toList();
 
     private ContainerFamilies() {}

@@ -131,6 +131,15 @@ class HighestWorkingSetTest {
     }
 
     @Test
+    void anOldCgroupThatStaysCountsUntilItWasReplaced() throws IOException {
+        pod.use(200);
+        node.pass(1);
+        pod.main.restartAndLeaveCgroup();
+        expectAfter(60, 200);
+        expectAfter(20, 80);
+    }
+
+    @Test
     void aShortJobKeepsItsPeakFor70Seconds() throws IOException {
         node.setScraperUp(false);
         TestPod job = node.runJob("ci", "build-1");

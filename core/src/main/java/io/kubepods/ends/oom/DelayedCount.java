@@ -24,6 +24,8 @@ public final class DelayedCount {
     private static final long ZERO_KEPT_NANOS = PodOoms.NAMEABLE_NANOS + TimeUnit.SECONDS.toNanos(10);
 
     private final ScrapedOoms.Key key;
+
+    /** The pod of the last OOM. A StatefulSet gives its next pod the same name. */
     private String podUid;
 
     /** The pods whose spec has this container with a memory limit. Two pods can have one name. */
@@ -75,11 +77,6 @@ public final class DelayedCount {
         return shown;
     }
 
-    /** The pod of the last OOM. A StatefulSet gives its next pod the same name. */
-    String podUid() {
-        return podUid;
-    }
-
     void addPod() {
         podsWithLimit++;
     }
@@ -90,7 +87,7 @@ public final class DelayedCount {
 
     void increment(String uid) {
         if (count == 0 && state == State.AWAITING_SCRAPE) {
-            state = State.NEW; // the profile verdicts exports the series only from now on
+            state = State.NEW; // no scrape has seen the zero, and some profiles export it only now
         }
         podUid = uid;
         count++;

@@ -25,7 +25,7 @@ final class ScrapeGaps {
         scrapedAt = now;
     }
 
-    /** True during a gap, unless it follows another one. Otherwise a slow scraper would never see a rise. */
+    /** True during a gap. False if only one scrape came since the previous gap, because a slow scraper would then never see a rise. */
     boolean needsHold() {
         return isInGap() && !hasLastScrapeEndedGap;
     }

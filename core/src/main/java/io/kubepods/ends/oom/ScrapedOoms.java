@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>That series shows it, once the scrapers have a sample of its earlier value.
  * </ol>
  *
- * <p>Each container with a memory limit has a series at 0 from its start, so that its first kill at that limit need not wait.
+ * <p>Each container with a memory limit has a series at 0 from its start, so that a first kill at that limit usually shows at once.
  */
 public final class ScrapedOoms {
     static final int MAX_SERIES = 500;
@@ -127,7 +127,7 @@ public final class ScrapedOoms {
         boolean hasCounted = countNamedOoms(now);
         if (hasCounted) {
             List<DelayedCount> surplus = FAIR.trim(withOoms, MAX_SERIES);
-            surplus.forEach(DelayedCount::reset);
+            surplus.forEach(DelayedCount::reset); // they go on as zeros
             dropped += surplus.size();
         }
         return tickSeries(now) || hasCounted;

@@ -113,7 +113,10 @@ public final class CgroupTree {
     /** Lists a cgroup if necessary, and then visits its children. */
     private void visit(Cgroup cgroup, int depth, Walk walk, long now) {
         overload.recheckAbandoned(cgroup, walk);
-        boolean isUpToDate = !mustList(cgroup, walk) || list(cgroup, walk, now);
+        boolean isUpToDate = true;
+        if (mustList(cgroup, walk)) {
+            isUpToDate = list(cgroup, walk, now);
+        }
         if (cgroup.role() != Role.OUTSIDE && !cgroup.isListingCurrent()) {
             mustWalkAgain = true;
         }

@@ -134,7 +134,7 @@ public final class InitProcessReader {
     }
 
     /**
-     * Computes the highest OOM badness of a container's processes, for at least the first 64. Also updates the name of the first one.
+     * Computes the highest OOM badness of a container's processes, among the first 64. Also updates the name of the first one.
      *
      * @param init the first process, as it was just read
      * @param cgroup the cgroup that contains the processes

@@ -43,10 +43,11 @@ final class ProcessLister {
         }
         if (pids.size() == 0 && !pids.isOutsideOurNamespace()) {
             List<KernelDirectory> below = below(cgroup.directory());
-            isTruncated = below.size() == MAX_CGROUPS;
-            for (int i = 1; i < below.size() && pids.size() < MAX_SEARCHED; i++) {
-                append(below.get(i), now); // skips a cgroup that was deleted meanwhile
+            int next = 1;
+            while (next < below.size() && pids.size() < MAX_SEARCHED) {
+                append(below.get(next++), now); // skips a cgroup that was deleted meanwhile
             }
+            isTruncated = next < below.size() || below.size() == MAX_CGROUPS;
         }
         return true;
     }
@@ -55,7 +56,7 @@ final class ProcessLister {
         return pids;
     }
 
-    /** True if the list lacks processes, because the container has too many cgroups. */
+    /** True if the list lacks processes, because the container has too many cgroups or processes. */
     boolean isTruncated() {
         return isTruncated;
     }

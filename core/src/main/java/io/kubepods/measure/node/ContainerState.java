@@ -49,6 +49,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     private Pod.@Nullable Container container;
     private boolean isShown;
     private boolean wasReplaced;
+    private boolean hasSuccessorInStatus;
 
     private @Nullable InitProcess init;
     private long processCount = Value.ABSENT;
@@ -165,9 +166,8 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     }
 
     /** True if a newer instance with its name is or was there, although this cgroup still exists. */
-    boolean isReplaced() {
-        Pod named = pod.fromApi();
-        return wasReplaced || (!isCurrent() && named != null && named.hasCurrent(name()));
+    public boolean isReplaced() {
+        return wasReplaced || hasSuccessorInStatus;
     }
 
     void markReplaced() {
@@ -183,6 +183,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
             // The API lists the current and the previous instance. The cgroup of an older one may still exist.
             container = before.past();
         }
+        hasSuccessorInStatus = !isCurrent() && named != null && named.hasCurrent(name());
         return !Objects.equals(container, before);
     }
 

@@ -42,6 +42,7 @@ public final class WorkingSetPeak {
         }
     }
 
+    /** Leaves out the growth since the last read of memory.stat. */
     private long workingSet() {
         return Math.max(0, lowestUsage - inactiveFile);
     }

@@ -30,7 +30,7 @@ final class CpuLimitReads {
             return true;
         }
         if (window.isEmpty()) {
-            return window.hasNewPeriods(periods); // the first period in a minute may come from a new quota
+            return window.hasNewPeriods(periods); // after a minute without periods, they may come from a new quota
         }
         int between = cgroup.isWatched() ? TICKS_BETWEEN : TICKS_BETWEEN_UNWATCHED;
         return (ticks + cgroup.id()) % between == 0; // not all cgroups in one tick

@@ -18,8 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the memory of containers, pods and system services is read between scrapes. Each read, also that of a scrape, serves the
- * {@linkplain MemoryHistoryRecorder history} and postpones the next one. It usually reads only memory.current, because memory.stat costs twenty times as
+ * Decides when the memory of containers, pods and system services is read for their {@linkplain MemoryHistoryRecorder history}. A scrape serves
+ * that history too, and postpones the next read. It usually reads only memory.current, because memory.stat costs twenty times as
  * much.
  *
  * <p>Recommendations need more files. Usually scrapes read them. This class reads them if a container is new, because many need the most

@@ -98,7 +98,7 @@ public final class Readers {
         waits.tick(now); // memory.pressure and io.pressure
         host.tick(doesAnyWaitForIo, now); // the machine's steal time and disks
         memories.tick(now); // memory.current and memory.stat, for the history
-        limits.tick(tree.watches().takePidsEvent(), now); // open files, threads and /dev/shm
+        limits.tick(tree.watches().takePidsEvent(), now); // open files and threads
     }
 
     /**

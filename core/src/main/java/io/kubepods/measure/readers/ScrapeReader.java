@@ -147,9 +147,12 @@ public final class ScrapeReader {
     private void addValues(ContainerState container) {
         CgroupSample sample = container.cgroup().sample();
         container.throttling().update();
-        container
-                .workingSetPeak()
-                .addStat(now, sample.single(CgroupFile.MEMORY_CURRENT), sample.memoryStat(MemoryStat.INACTIVE_FILE));
+        if (!container.isReplaced()) {
+            container
+                    .workingSetPeak()
+                    .addStat(
+                            now, sample.single(CgroupFile.MEMORY_CURRENT), sample.memoryStat(MemoryStat.INACTIVE_FILE));
+        }
     }
 
     private void readLimitsAbove(Cgroup cgroup) {

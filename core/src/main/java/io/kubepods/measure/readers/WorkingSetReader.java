@@ -26,7 +26,9 @@ final class WorkingSetReader {
     }
 
     void read(ContainerState container, long now) {
-        if (container.isSandbox() || !reader.readInto(sample, container.cgroup(), USAGE, now)) {
+        if (container.isSandbox()
+                || container.isReplaced()
+                || !reader.readInto(sample, container.cgroup(), USAGE, now)) {
             return;
         }
         WorkingSetPeak peak = container.workingSetPeak();

@@ -25,12 +25,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InitProcessReaderTest {
@@ -144,6 +146,18 @@ class InitProcessReaderTest {
         node.process(CONTAINER + "/init.scope", 200, new ProcessFiles("systemd", 90, "200\t1"));
         assertEquals(200, found());
         nothingIsCounted();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, false", "1100, true"})
+    void aListThatSkipsACgroupSaysSo(int processesInEach, boolean isTruncated) {
+        for (String child : List.of("/a", "/b")) {
+            node.cgroup(CONTAINER + child);
+            node.write(CONTAINER + child, "cgroup.procs", "7\n".repeat(processesInEach));
+        }
+        ProcessLister lister = new ProcessLister(new ValueReader(posix, readErrors, malformed), posix);
+        assertTrue(lister.list(container, 0));
+        assertEquals(isTruncated, lister.isTruncated());
     }
 
     @Test

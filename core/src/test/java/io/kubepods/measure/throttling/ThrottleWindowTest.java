@@ -45,6 +45,48 @@ class ThrottleWindowTest {
         assertEquals(Double.NaN, window.waitMicros());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0, false, false", "1, 0, true, false", "0, 599999, true, false", "0, 600000, true, true"})
+    void waitingTakesOnePercentOfTheMinute(
+            long moreThrottled, long moreMicros, boolean hasThrottling, boolean hasWaited) {
+        second(0, 0, 0);
+        second(10, moreThrottled, moreMicros);
+        assertEquals(hasThrottling, window.hasThrottling());
+        assertEquals(hasWaited, window.hasWaited());
+    }
+
+    @Test
+    void theRatioSinceATimeHasOnlyLaterTicks() {
+        seconds(5, 10, 10, 0);
+        long since = now;
+        second(9, 0, 0);
+        assertEquals(Double.NaN, window.ratioSince(since));
+        second(1, 1, 0);
+        assertEquals(0.1, window.ratioSince(since));
+    }
+
+    @Test
+    void theWaitLeavesOutTimeWithoutAThrottledPeriod() {
+        second(0, 0, 0);
+        second(10, 10, 900_000);
+        seconds(2, 10, 0, 0);
+        second(10, 0, 50_000);
+        assertEquals(90_000, window.waitMicros());
+        second(10, 0, 60_000);
+        assertEquals(Double.NaN, window.waitMicros());
+    }
+
+    @Test
+    void theCountersOfAnotherCgroupAreNotCompared() {
+        second(0, 0, 0);
+        second(10, 5, 0);
+        window.startUnknown(now);
+        second(1_000, 1_000, 0);
+        second(10, 1, 80_000);
+        assertEquals(0.3, window.ratio());
+        assertEquals(80_000, window.waitMicros(), "the five earlier periods do not share this time");
+    }
+
     @Test
     void aBurstOfOneSecondShowsAsTheWorstTickAndHardlyAsTheRatio() {
         second(0, 0, 0);

@@ -125,7 +125,7 @@ final class AlertTable {
         String words = """
                 {{ if eq .Labels.part "shmem" }}Tmpfs or shared memory held {{ .Value | humanize1024 }}B\
                 {{ else }}{{ with .Labels.processes }}At least {{ . }} other{{ else }}Other{{ end }} processes held most of the memory{{ end }}.""";
-        return byWorkload ? lookUp("topk(1, %s)", "kubepods_alert_memory_part_bytes{", words) + "\n" + growth : growth;
+        return byWorkload ? growth + "\n" + lookUp("topk(1, %s)", "kubepods_alert_memory_part_bytes{", words) : growth;
     }
 
     private Stream<Rule> ofKills() {

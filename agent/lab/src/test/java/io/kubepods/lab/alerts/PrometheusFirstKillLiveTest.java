@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manual's queries and KubepodsOomKill at the worst moments, with Prometheus' own engine on the scrapes of the real agent. */
 class PrometheusFirstKillLiveTest {
@@ -117,14 +119,19 @@ class PrometheusFirstKillLiveTest {
         ruler.check(directory);
     }
 
-    @Test
-    void theHighestShareOfTheLimitSeesAKillBeforeALongBackOff() throws IOException, InterruptedException {
-        pod.killProcess().main.backOff(137, "OOMKilled");
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theHighestShareOfTheLimitSeesAKillBeforeALongBackOff(boolean wasScraped)
+            throws IOException, InterruptedException {
+        node.pass(1);
+        TestPod killed = wasScraped ? pod : node.run("shop", "new-0");
+        node.pass(2);
+        killed.killProcess().main.backOff(137, "OOMKilled");
         node.pass(300);
 
         SimulatedRuler ruler = new SimulatedRuler(Repository.path("deploy/rules/plain.rules.yaml"));
         node.scrapes.forEach(scrape -> ruler.add(scrape, node.start));
-        ruler.expect("max(" + query("README.md", "# Its highest share") + ")", "{}");
+        ruler.expect("max(" + query("README.md", "# The ten highest shares") + ")", "{}");
         ruler.check(directory);
     }
 

@@ -26,7 +26,7 @@ class PrometheusQueriesLiveTest {
                 .results()
                 .flatMap(block -> Stream.of(block.group(1).split("\n\n", -1)))
                 .filter(query -> profile.equals("full") || !query.startsWith("# cAdvisor"))
-                .filter(query -> !profile.equals("essential") || !query.startsWith("# lean"))
+                .filter(query -> !profile.equals("essential") || !query.startsWith("# needs the profile lean"))
                 .filter(query -> !query.startsWith("# kube-state-metrics")
                         && !query.endsWith("[1h])) > 0")) // PrometheusFirstKillLiveTest has both
                 .toList();

@@ -76,10 +76,10 @@ public final class GzipBody extends DeflaterOutputStream {
     private void writeCompressed(byte[] bytes, int offset, int count) throws IOException {
         checksum.update(bytes, offset, count);
         for (int at = 0; at < count; ) {
-            int now = Math.min(count - at, room);
-            super.write(bytes, offset + at, now);
-            at += now;
-            room -= now;
+            int part = Math.min(count - at, room);
+            super.write(bytes, offset + at, part);
+            at += part;
+            room -= part;
             if (room == 0) {
                 endPiece();
             }
