@@ -314,6 +314,18 @@ class NodeModelTest extends NodeScenario {
     }
 
     @Test
+    void containersWhoseIdsBeginAlikeAreBothExportedOnceTheyHaveNames() {
+        String first = "a".repeat(63) + "1";
+        String second = "a".repeat(63) + "2";
+        node.add(uid(1), first);
+        node.add(uid(1), second);
+        assertEquals(1, node.count(model -> model.shownContainers().size()));
+
+        node.name(uid(1), "cart-0", Map.of(first, "cart", second, "log"));
+        assertEquals(2, node.count(model -> model.shownContainers().size()));
+    }
+
+    @Test
     void exportsTheNewestOfTwoPodsWithTheSameName() {
         for (int pod = 1; pod <= 8; pod++) {
             container(pod, pod, "java");

@@ -131,7 +131,9 @@ final class ShownPods {
     /** Returns the newer container. */
     private static ContainerState replaceOlder(ContainerState one, ContainerState other) {
         boolean isOneNewer = BY_USE.compare(one, other) >= 0;
-        (isOneNewer ? other : one).markReplaced();
+        if (one.isNamed() && other.isNamed()) { // otherwise only their ids begin alike
+            (isOneNewer ? other : one).markReplaced();
+        }
         return isOneNewer ? one : other;
     }
 
