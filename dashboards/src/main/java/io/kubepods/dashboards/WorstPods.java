@@ -25,7 +25,7 @@ record WorstPods(Graph graph, Variable now, Variable peak) {
             score += " or label_replace(%s > 0, \"line\", \"2\", \"\", \"\")".formatted(lines[1].expression());
         }
         Variable now = worst(name + "_now", 3, score);
-        Variable peak = worst(name + "_peak", 5, highest(score, "@", "$__range"));
+        Variable peak = worst(name + "_pods", 5, highest(score, "@", "$__range"));
         String chosen = "cluster=~\"$cluster\", namespace=~\"$%1$s|$%2$s\", pod=~\"$%1$s|$%2$s\""
                 .formatted(now.name(), peak.name());
         Graph.Line[] drawn = Stream.of(lines)

@@ -272,7 +272,7 @@ class GrafanaLiveTest {
     @Test
     void aHiddenVariableStandsForAllItsValues() throws Exception {
         JsonNode values = open(json("kubepods-cluster"), "").path("values");
-        for (String name : List.of("throttled_now", "throttled_peak", "killed")) {
+        for (String name : List.of("throttled_now", "throttled_pods", "killed")) {
             assertEquals("$__all", values.path(name).asString());
         }
     }
