@@ -115,12 +115,12 @@ class KernelLabRolloutLiveTest {
                 held("anonymous_kib_after") <= held("anonymous_kib_before") + ANONYMOUS_KIB, lab.text("rollout.txt"));
     }
 
-    /** OOM counts, ends and recommendations outlive their containers. */
+    /** OOM counts, ends, recommendations and the highest working set outlive their containers. */
     @Test
     void noContainerIsLeft() {
         List<String> left = SCRAPES.get(SCRAPES.size() - 1).keySet().stream()
-                .filter(name ->
-                        name.matches("kubepods_(container|pod)_.*") && !name.matches(".*_(oom_|recommend|problem).*"))
+                .filter(name -> name.matches("kubepods_(container|pod)_.*")
+                        && !name.matches(".*_(oom_|recommend|problem|working_set_max).*"))
                 .toList();
         assertEquals(List.of(), left);
     }
