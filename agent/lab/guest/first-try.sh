@@ -1,6 +1,6 @@
 #!/bin/bash
 # first-try.sh: runs the README's command for real pods as the user nobody, on the host of a kind cluster. Leaves metrics.http.
-set -eu
+set -u
 . "$(dirname "$0")/tree.sh"
 . "$guest/agent.sh"
 build kind-host
