@@ -1,5 +1,6 @@
 #!/bin/bash
-# first-try.sh: runs the README's command for real pods as the user nobody, on the host of a kind cluster. Leaves metrics.http.
+# first-try.sh: runs the README's command for real pods, without root. The cgroups are those of a machine that hosts a kind cluster.
+# The scrape is written to metrics.http.
 set -u
 . "$(dirname "$0")/tree.sh"
 . "$guest/agent.sh"

@@ -49,8 +49,8 @@ class DeletedDuringRestartTest {
         Files.writeString(node.node.kmsg, "6,1,1000,-;booted\n");
         node.agent.stop();
         node.startAgent();
-        TestPod job = node.create("Job", "ci", "build-1").withTeam("tools").start();
-        PlainNode.upwards(job.main.path()).forEach(node.node::writeEvents);
+        TestPod job =
+                node.create("Job", "ci", "build-1").withTeam("tools").start().withEventFiles();
         node.pass(20);
 
         node.agent.stop();

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.PlainNode;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.TestPod;
@@ -26,8 +25,7 @@ class HighestWorkingSetTest {
 
     HighestWorkingSetTest(@TempDir Path directory) throws IOException {
         node = new AlertNode(directory, "essential", 30);
-        pod = node.run("shop", "api-0");
-        PlainNode.upwards(pod.main.path()).forEach(node.node::writeEvents);
+        pod = node.run("shop", "api-0").withEventFiles();
         node.pass(5);
     }
 

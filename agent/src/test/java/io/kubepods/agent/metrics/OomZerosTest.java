@@ -21,8 +21,7 @@ class OomZerosTest {
 
     OomZerosTest(@TempDir Path directory) throws IOException {
         node = new AlertNode(directory, "essential", 30);
-        pod = node.run("shop", "api-0");
-        PlainNode.upwards(pod.main.path()).forEach(node.node::writeEvents);
+        pod = node.run("shop", "api-0").withEventFiles();
         node.pass(5);
     }
 

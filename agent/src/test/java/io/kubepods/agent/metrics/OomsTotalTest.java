@@ -2,7 +2,6 @@ package io.kubepods.agent.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.PlainNode;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
@@ -24,8 +23,7 @@ class OomsTotalTest {
 
     OomsTotalTest(@TempDir Path directory) throws IOException {
         node = new AlertNode(directory, "verdicts", 30);
-        pod = node.runWithSidecar("shop", "api-0");
-        PlainNode.upwards(pod.main.path()).forEach(node.node::writeEvents);
+        pod = node.runWithSidecar("shop", "api-0").withEventFiles();
         node.pass(5);
     }
 

@@ -3,6 +3,7 @@ package io.kubepods.agent.support;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Instant;
@@ -189,6 +190,12 @@ public final class TestPod {
             host.node.remove(podPath(number));
         }
         host.remove(read("deletionTimestamp: '" + host.node.clock.instant() + "',"));
+    }
+
+    /** Writes memory.events for the main container of a running pod, and for the cgroups above it. */
+    public TestPod withEventFiles() {
+        PlainNode.upwards(main.path()).forEach(host.node::writeEvents);
+        return this;
     }
 
     /** Deletes it from the API, but leaves its cgroups. */

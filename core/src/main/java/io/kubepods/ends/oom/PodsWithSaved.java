@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pods of the API, and those that were deleted while the agent was down. The API no longer has them, so they come from the state file. Only
- * {@link #find} returns them.
+ * The API's pods, and those that were deleted while the agent was down. The deleted ones come from the state file, and only {@link #find}
+ * returns them.
  */
 public final class PodsWithSaved implements PodSource {
     private final PodSource api;

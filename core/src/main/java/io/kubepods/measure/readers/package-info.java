@@ -1,5 +1,5 @@
 /**
- * Decides when the kernel's files are read, reads them, and passes the numbers to the state in {@code measure.node}.  Start at {@code Readers.tick},
+ * Decides when the kernel's files are read, reads them, and passes the numbers to the state in {@code measure.node}. Start at {@code Readers.tick},
  * which has the reads of a tick in their order. All of it is used by the thread that holds the sampler's lock.
  *
  * <h2>An example: what a tick reads</h2>

@@ -1,10 +1,10 @@
 package io.kubepods.lab.alerts;
 
-import io.kubepods.PlainNode;
 import io.kubepods.Repository;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
+import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +32,7 @@ class PrometheusFirstKillLiveTest {
     PrometheusFirstKillLiveTest(@TempDir Path directory) throws IOException {
         this.directory = directory;
         node = new AlertNode(directory.resolve("node"), "essential", Store.PROMETHEUS.scrapeSeconds);
-        pod = node.run("shop", "api-0");
-        PlainNode.upwards(pod.main.path()).forEach(node.node::writeEvents);
+        pod = node.run("shop", "api-0").withEventFiles();
         node.idle(3_600);
     }
 
@@ -54,7 +53,7 @@ class PrometheusFirstKillLiveTest {
 
     /** @param sees whether the Prometheus gets the scrape with this number */
     private SimulatedRuler ruler(Store store, IntPredicate sees) {
-        SimulatedRuler ruler = new SimulatedRuler(store, Repository.path("deploy/rules/plain.rules.yaml"));
+        SimulatedRuler ruler = new SimulatedRuler(store, Rules.PLAIN);
         for (int i = 0; i < node.scrapes.size(); i += store.scrapeSeconds / node.scrapeSeconds) {
             ruler.add(sees.test(i) ? Exposition.of(node.scrapes.get(i), "kubepods_ooms_total") : List.of(), node.start);
         }
@@ -107,7 +106,7 @@ class PrometheusFirstKillLiveTest {
         pod.killProcess().delete();
         node.idle(1_200);
 
-        SimulatedRuler ruler = new SimulatedRuler(Repository.path("deploy/rules/plain.rules.yaml"));
+        SimulatedRuler ruler = new SimulatedRuler(Rules.PLAIN);
         Sample team =
                 new Sample("kube_pod_labels", Map.of("namespace", "shop", "pod", "api-0", "label_team", "orders"), 1);
         for (int i = 0; i < node.scrapes.size(); i++) {
@@ -129,7 +128,7 @@ class PrometheusFirstKillLiveTest {
         killed.killProcess().main.backOff(137, "OOMKilled");
         node.pass(300);
 
-        SimulatedRuler ruler = new SimulatedRuler(Repository.path("deploy/rules/plain.rules.yaml"));
+        SimulatedRuler ruler = new SimulatedRuler(Rules.PLAIN);
         node.scrapes.forEach(scrape -> ruler.add(scrape, node.start));
         ruler.expect("max(" + query("README.md", "# The ten highest shares") + ")", "{}");
         ruler.check(directory);

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One run of {@code agent/lab/NAME/guest.sh} on a real Kubernetes node. Its results are kept in {@code target/NAME-lab/out}. */
 final class NodeLab {
@@ -87,6 +89,14 @@ final class NodeLab {
                         .results()
                         .map(MatchResult::group)
                         .toList());
+    }
+
+    /** Returns the series in a file that has an answer of Prometheus. */
+    Stream<JsonNode> results(String file) throws IOException {
+        return JsonMapper.shared()
+                .readTree(text(file))
+                .requiredAt("/data/result")
+                .valueStream();
     }
 
     /** Writes the README's query for OOM kills to the file query in {@link #share}. */

@@ -11,12 +11,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Compares the README's query for OOM kills with the kernel's log of a real node. {@code agent/lab/counter/guest.sh} has the steps. */
 class OomCounterLiveTest {
@@ -44,19 +42,12 @@ class OomCounterLiveTest {
         return kills;
     }
 
-    private static Stream<JsonNode> results(String file) throws IOException {
-        return JsonMapper.shared()
-                .readTree(lab.text(file))
-                .requiredAt("/data/result")
-                .valueStream();
-    }
-
     private static String pod(JsonNode result) {
         return result.path("metric").has("namespace") ? result.at("/metric/pod").asString("") : "";
     }
 
     private static Map<String, Long> byPod(String file) throws IOException {
-        return results(file)
+        return lab.results(file)
                 .collect(Collectors.toMap(
                         OomCounterLiveTest::pod,
                         each -> Long.parseLong(each.at("/value/1").asString()),
@@ -65,7 +56,7 @@ class OomCounterLiveTest {
     }
 
     private static Set<String> podsWith(String alert) throws IOException {
-        return results("alerts.json")
+        return lab.results("alerts.json")
                 .filter(each -> each.at("/metric/alertname").asString().equals(alert))
                 .map(OomCounterLiveTest::pod)
                 .collect(Collectors.toSet());

@@ -9,12 +9,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The highest working set on a real cluster, with scrapes every 30 s. {@code agent/lab/spikes/guest.sh} has the steps. */
 class SpikesLiveTest {
@@ -35,16 +32,9 @@ class SpikesLiveTest {
         lab.runCluster();
     }
 
-    private static Stream<JsonNode> results(String file) throws IOException {
-        return JsonMapper.shared()
-                .readTree(lab.text(file + ".json"))
-                .requiredAt("/data/result")
-                .valueStream();
-    }
-
     /** Returns 0 if there is no sample, as in a crash loop. */
     private static long highest(String gauge, String pod, long from, long to) throws IOException {
-        return results(gauge)
+        return lab.results(gauge + ".json")
                 .filter(series -> series.at("/metric/pod").asString().equals(pod))
                 .flatMap(series -> series.path("values").valueStream())
                 .filter(sample ->
@@ -106,7 +96,7 @@ class SpikesLiveTest {
                         .count());
         assertEquals(
                 List.of("kill-1 5", "kill-2 5"),
-                results("ooms")
+                lab.results("ooms.json")
                         .map(each -> each.at("/metric/pod").asString() + " "
                                 + each.at("/value/1").asString())
                         .sorted()

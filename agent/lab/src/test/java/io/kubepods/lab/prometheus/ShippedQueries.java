@@ -39,9 +39,7 @@ final class ShippedQueries {
      * @param title a rule's group, a panel, or a variable
      * @param start the path up to the expression
      * @param expression still has the names of hidden variables
-     * @param times how often a rule runs in a minute; 1 fa panel, or a variable
-     * @param start the path up to the expression
-     * @param expression still has the names of hidden variables
+     * @param times how often a rule runs in a minute; 1 for a panel
      * @param regex finds the values of a hidden variable; "" for other requests
      */
     record Request(String part, String title, String start, String expression, double times, String regex) {

@@ -93,7 +93,7 @@ final class FamilyValues {
         exemplars[count - 1] = exemplar;
     }
 
-    /** Sets what protobuf has instead of the row that was added last.  */
+    /** Sets what protobuf has instead of the row that was added last. */
     void setHistogram(ProtobufMessage histogram) {
         if (histograms == null) {
             histograms = new ProtobufMessage[subjects.length];

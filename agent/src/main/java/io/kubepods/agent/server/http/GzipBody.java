@@ -11,7 +11,7 @@ import java.util.zip.DeflaterOutputStream;
 /**
  * Compresses a body with gzip (RFC 1952) while it is written, unless it stays short.
  *
- * <p>The stream consists of independent pieces. So zlib never has to move its window,  which takes as long as compressing.
+ * <p>The stream consists of independent pieces. So zlib never has to move its window, which takes as long as compressing.
  * With 250 pods, the response is a fifth longer than with zlib's default level, but takes a quarter of the time.
  */
 public final class GzipBody extends DeflaterOutputStream {
