@@ -30,9 +30,7 @@ final class MetricsTable {
                             first.type().name().toLowerCase(Locale.ROOT),
                             profiles(row),
                             withoutRepeatedEnd(first.help(), helpAbove),
-                            labels.isEmpty()
-                                    ? ""
-                                    : " Labels: " + (labels.equals(labelsAbove) ? "as above" : labels) + "."));
+                            labels.isEmpty() ? "" : " Labels: " + withoutRepeatedStart(labels, labelsAbove) + "."));
             labelsAbove = labels;
             helpAbove = first.help();
         }
@@ -50,6 +48,14 @@ final class MetricsTable {
                 .filter(name -> Profile.of(name, List.of()).has(family.name()))
                 .findFirst()
                 .orElse("full");
+    }
+
+    private static String withoutRepeatedStart(String labels, String above) {
+        if (labels.equals(above)) {
+            return "as above";
+        }
+        String start = above + ", `";
+        return labels.startsWith(start) ? labels.replace(start, "as above, plus `") : labels;
     }
 
     private static String withoutRepeatedEnd(String help, String above) {

@@ -19,7 +19,7 @@ import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZInputStream;
 import org.tukaani.xz.XZOutputStream;
 
-/** One recorded wave of the exam: a zip file with the two files of the {@link Recorder}. */
+/** One recorded wave of the exam: a zip file with the two files of the {@link Recorder}, each compressed with xz. */
 public record Recording(Path file) {
     private static final Path DIRECTORY = Lab.DIRECTORY.resolve("exam/recordings");
 

@@ -23,7 +23,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replays the recordings of the exam. {@code agent/lab/exam/README.md} has the rules and the options. */
+/**
+ * Replays the recordings of the exam. {@code agent/lab/exam/README.md} has the options. The test fails if:
+ *
+ * <ul>
+ *   <li>an answer is wrong at any moment
+ *   <li>the right answer takes longer than the trouble's field {@code within} allows, or disappears again
+ *   <li>a healthy workload gets an Event
+ *   <li>{@code top}, {@code incidents}, the problem metric or an Event of the agent contradicts {@code explain}
+ *   <li>the final output of any of these differs from answers.txt. {@code -Dgolden.update} rewrites that file, so a review shows every change
+ *       of wording
+ * </ul>
+ *
+ * <p>Each question is also asked with {@code --no-agents}. That answer may be less complete, but must not be wrong, and {@code top} and
+ * {@code incidents} must agree with it. answers-without-agents.txt has the last of these answers.
+ *
+ * <p>Seeded variants stop or kill the agent at random moments, and restart it with its state file up to 10 s later. They also delay pods, Events
+ * and the agent's watch by up to 10 s each. The answers must still not be wrong, and the agent must record and count the same terminations.
+ */
 class ReplayTest {
     private static final String ONLY = System.getProperty("replay.only", "");
 

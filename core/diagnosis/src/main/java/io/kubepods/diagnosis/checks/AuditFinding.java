@@ -16,8 +16,7 @@ public record AuditFinding(Finding finding) implements Check {
     @Override
     public Kind kind() {
         Words words = words();
-        String when = (words.evidence + " " + words.details).strip()
-                + (words.severity == 0 ? " `explain` prints this note only with `-o wide`." : "");
+        String when = (words.evidence + " " + words.details).strip();
         return new Kind(finding.label(), Scope.CONTAINER, when, words.fix).with(Trait.OF_STYLE);
     }
 
