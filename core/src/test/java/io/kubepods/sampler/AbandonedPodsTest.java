@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.PlainNode;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +73,36 @@ class AbandonedPodsTest extends NodeScenario {
             assertEquals(0, node.sampler.status().containersLeftOut());
             node.ticks(SEARCH);
         }
+    }
+
+    /** A pod has room for 256 cgroups, and usually keeps the oldest. */
+    private void crowdPodWithDeadContainers() {
+        for (int dead = 100; dead < 400; dead++) {
+            node.cgroup(containerPath(1, dead));
+            node.write(containerPath(1, dead), "cgroup.events", EMPTY);
+        }
+        node.cgroup(containerPath(1, 1));
+        run(1);
+    }
+
+    @Test
+    void deadContainersMakeRoomInTheirPod() {
+        crowdPodWithDeadContainers();
+        node.name(uid(1), "shop-0", Map.of(PlainNode.id(1), "api"));
+        assertEquals(Set.of("shop/shop-0/api"), node.shown().keySet());
+        assertEquals(0, node.sampler.status().cappedPods());
+    }
+
+    @Test
+    void aDeadContainerReturnsIfItGetsAProcess() {
+        crowdPodWithDeadContainers();
+        node.name(uid(1), "shop-0", Map.of(PlainNode.id(1), "api", PlainNode.id(100), "late"));
+        node.tick();
+        node.init(containerPath(1, 100), 2_000, "java");
+        node.write(containerPath(1, 100), "cgroup.events", POPULATED);
+        node.ticks(6 * SEARCH); // every sixth search looks at them
+        assertEquals(
+                Set.of("shop/shop-0/api", "shop/shop-0/late"), node.shown().keySet());
     }
 
     /** The runtime leaves the cgroup of each killed instance behind. */

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The heap has room for two pods and five containers. */
+/** The heap has room for one pod and six containers. A further pod is added anyway. */
 class SharedHeapTest extends NodeScenario {
 
     @BeforeEach
@@ -48,6 +48,7 @@ class SharedHeapTest extends NodeScenario {
         run("bank", 2, 2);
         Set<String> shown = Set.copyOf(node.shown().keySet());
         assertTrue(shown.containsAll(Set.of("bank/bank/c0", "bank/bank/c1")), shown::toString);
+        assertEquals(6, shown.size(), "each container that came in has replaced another");
         oom.ticks(70);
         assertEquals(shown, node.shown().keySet());
         assertEquals(10 - shown.size(), node.sampler.status().containersLeftOut());

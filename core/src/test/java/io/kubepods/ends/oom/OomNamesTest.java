@@ -95,6 +95,27 @@ class OomNamesTest extends NodeScenario {
         assertEquals("shop/cart-0/cart", named.namespace() + "/" + named.pod() + "/" + named.container());
     }
 
+    @Test
+    void podAndContainerAreNamedAfterTheContainerWasRemoved() {
+        oom.container(2, 6, "max", LIMIT);
+        oom.killUnnamed(2, 5);
+        oom.remove(containerPath(2, 5));
+        oom.settle();
+        node.name(uid(2), "cart-0", Map.of(id(5), "cart", id(6), "log"));
+        oom.settle();
+        assertEquals("2 container_limit=1", oom.shown("cart-0/cart"));
+    }
+
+    @Test
+    void podIsNamedAfterItWasDeleted() {
+        oom.killUnnamed(2, 5);
+        oom.remove(podPath(2));
+        oom.settle();
+        node.name(uid(2), "cart-0", Map.of(id(5), "cart"));
+        oom.settle();
+        assertEquals("2 container_limit=1", oom.shown("cart-0/cart"));
+    }
+
     /** The API keeps only two ids of a container, so in a crash loop it never shows some of them. */
     @Test
     void unknownIdBelongsToThePodsOnlyContainer() {

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -224,6 +225,20 @@ class InitProcessReaderTest {
         failing.put("cgroup.procs", Errno.EIO);
         assertEquals(0, found());
         assertEquals(1, readErrors.count(new Kind("cgroup.procs", "EIO")));
+    }
+
+    @Test
+    void anUnreadableListIsNotZeroProcesses() {
+        process(200, 90, "200\t1");
+        process(300, 200, "300\t2");
+        InitProcess init = Objects.requireNonNull(processes.find(container, 0));
+        processes.highestBadness(init, container, Value.ABSENT, 1_000, 0);
+        assertEquals(2, processes.processCount());
+
+        failing.put("cgroup.procs", Errno.EIO);
+        processes.highestBadness(init, container, Value.ABSENT, 1_000, 0);
+        assertEquals(Value.ABSENT, processes.processCount());
+        init.close(posix);
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.ContainerState;
 import io.kubepods.sampler.NodeScenario;
 import java.util.Map;
 import java.util.Objects;
@@ -194,11 +195,43 @@ class StalledTimeTest extends NodeScenario {
         assertEquals(4_000_000, stalled("api"));
         node.write(INNER, "cpu.stat.local", "");
         booked(INNER, 4_800_000);
+        local(API, 4_200_000);
         node.tick();
         assertEquals(4_000_000, stalled("api"));
         local(INNER, 4_800_000);
         node.tick();
         assertEquals(4_800_000, stalled("api"));
+    }
+
+    @Test
+    void before66OnlyANewInnerCgroupCountsFromZero() {
+        limited(API);
+        limited(INNER);
+        booked(INNER, 5_000_000);
+        node.tick();
+        limited(LOG);
+        limited(LOG + "/container");
+        booked(LOG + "/container", 800_000);
+        node.tick();
+        assertEquals(0, stalled("api"));
+        assertEquals(800_000, stalled("log"));
+    }
+
+    /** The scope and the inner cgroup each count a part of the wait. The rest is caused by a quota above the pod. */
+    @Test
+    void aTickAddsUpTheWaitsForBothOfCrunsQuotas() {
+        node.write(POD, "cpu.max", "max 100000\n");
+        limited(API);
+        limited(INNER);
+        local(INNER, 0);
+        ContainerState api = node.only();
+        node.ticks(4);
+        booked(API, 400_000);
+        booked(INNER, 400_000);
+        local(INNER, 900_000);
+        node.tick();
+        assertEquals(900_000, api.throttling().stalled().micros());
+        assertEquals(800_000, api.throttling().stalled().byOwnAndPodMicros());
     }
 
     @Test
