@@ -101,8 +101,7 @@ class AbandonedPodsTest extends NodeScenario {
         node.init(containerPath(1, 100), 2_000, "java");
         node.write(containerPath(1, 100), "cgroup.events", POPULATED);
         node.ticks(6 * SEARCH); // every sixth search looks at them
-        assertEquals(
-                Set.of("shop/shop-0/api", "shop/shop-0/late"), node.shown().keySet());
+        assertEquals(Set.of("shop/shop-0/api", "shop/shop-0/late"), node.shown().keySet());
     }
 
     /** The runtime leaves the cgroup of each killed instance behind. */

@@ -154,7 +154,7 @@ class PrometheusPortableLiveTest {
             node.setScraperUp(true);
         });
         expectOnce("ThrottleRatioHigh", 15, 26);
-        expectOnce("OomKill", 21, 28);
+        expectOnce("OomKill", 20, 27);
         for (JsonNode rule : Rules.all(file)) {
             ruler.expect("group(" + SimulatedRuler.firing("min", "alertname=" + rule.path("alert")) + ")", "{}");
         }

@@ -36,8 +36,9 @@ class PrometheusRulesLiveTest {
         Files.writeString(
                 directory.resolve("workloads.rules.yaml"),
                 Files.readString(Rules.WORKLOADS).replaceAll("(?m)^.*\\| query.*\n", ""));
-        String details =
-                " (Each delay lasts up to about \\S+ s|It never catches up|At this rate, [^.]*|One of the pods is [^.]*|It killed [^.]*)\\.";
+        String details = " (Each delay lasts up to about \\S+ s|It never catches up|At this rate, [^.]*"
+                + "|One of the pods is [^.]*|It killed [^.]*|Tmpfs or shared memory held \\S+B"
+                + "|(At least \\d+ other|Other) processes held most of the memory)\\.";
         Path test = Files.writeString(
                 directory.resolve("test.yml"),
                 Files.readString(RULES.resolve("workloads.test.yaml")).replaceAll(details, ""));

@@ -35,7 +35,7 @@ class ProblemsPageTest {
             - A **problem** is something that is wrong with a pod, such as a limit that delays its work.
             - A **finding** is a setup problem: a costly mistake in a spec or in a node's configuration.
             - A **termination** is the exit of a container, or the eviction of a pod.
-            - A **note** is a problem that needs no action now. It has no series and no Event. `explain` prints notes about findings only with `-o wide`.
+            - A **note** is a problem that needs no action now. It has no series and no Event.
             - An **incident** is one moment in which something was killed or terminated abnormally. An OOM incident can kill several processes.
             - An **alert** is [a message](../deploy/rules/README.md) about a problem that lasts, or about an OOM kill or an eviction.
 

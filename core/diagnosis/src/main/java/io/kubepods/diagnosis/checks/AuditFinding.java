@@ -16,7 +16,8 @@ public record AuditFinding(Finding finding) implements Check {
     @Override
     public Kind kind() {
         Words words = words();
-        String when = (words.evidence + " " + words.details).strip();
+        String when =
+                (words.evidence + " " + words.details).strip() + (words.severity == 0 ? " This is only a note." : "");
         return new Kind(finding.label(), Scope.CONTAINER, when, words.fix).with(Trait.OF_STYLE);
     }
 
