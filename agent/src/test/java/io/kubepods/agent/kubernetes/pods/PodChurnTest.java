@@ -25,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +70,7 @@ class PodChurnTest {
         final Map<String, String> current = new TreeMap<>();
         final Map<String, String> previous = new HashMap<>();
         final Set<String> cgroups = new HashSet<>();
+        boolean isReplaced;
 
         LivePod(String uid, String name) {
             this.uid = uid;
@@ -198,6 +199,7 @@ class PodChurnTest {
         } else if (kind == 2) {
             delete(pod);
             add(pod.name); // as a StatefulSet does
+            pod.isReplaced = true;
         } else {
             restart(pod);
         }
@@ -215,45 +217,16 @@ class PodChurnTest {
         return Exposition.scrape(metrics);
     }
 
-    /** The expected uid or container id for each name. Several pods or containers may claim the same name. */
-    private Map<String, String> expectedNames() throws IOException {
+    /** The expected uid or container id for each name. A pod that was replaced does not return, even if its successor is gone. */
+    private Map<String, String> expectedNames() {
         Map<String, String> shown = new TreeMap<>();
-        Map<String, Rank> ranks = new HashMap<>();
-        List<LivePod> all = new ArrayList<>(live);
-        all.addAll(draining);
-        for (LivePod pod : all) {
-            long podId = node.inode(podPath(pod.uid));
-            claim("shop/" + pod.name, pod.uid, new Rank(podId, true, podId), shown, ranks);
-            for (String id : pod.cgroups) {
-                for (String container : CONTAINERS) {
-                    boolean isCurrent = id.equals(pod.current.get(container));
-                    if (isCurrent || id.equals(pod.previous.get(container))) {
-                        Rank rank = new Rank(podId, isCurrent, node.inode(containerPath(pod.uid, id)));
-                        claim("shop/" + pod.name + "/" + container, id, rank, shown, ranks);
-                    }
-                }
-            }
-        }
+        Stream.concat(live.stream(), draining.stream())
+                .filter(pod -> !pod.isReplaced)
+                .forEach(pod -> {
+                    shown.put("shop/" + pod.name, pod.uid);
+                    pod.current.forEach((container, id) -> shown.put("shop/" + pod.name + "/" + container, id));
+                });
         return shown;
-    }
-
-    /** Prefers the newer pod, then the current instance, then the newer instance. */
-    private record Rank(long pod, boolean isCurrent, long id) implements Comparable<Rank> {
-        @Override
-        public int compareTo(Rank other) {
-            return Comparator.comparingLong(Rank::pod)
-                    .thenComparing(Rank::isCurrent)
-                    .thenComparingLong(Rank::id)
-                    .compare(this, other);
-        }
-    }
-
-    private static void claim(String name, String id, Rank how, Map<String, String> shown, Map<String, Rank> ranks) {
-        Rank best = ranks.get(name);
-        if (best == null || how.compareTo(best) > 0) {
-            ranks.put(name, how);
-            shown.put(name, id);
-        }
     }
 
     private static Map<String, String> exportedNames(List<Sample> samples) {
