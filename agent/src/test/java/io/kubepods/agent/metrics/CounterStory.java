@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 final class CounterStory implements AutoCloseable {
     enum Trouble {
-        /** The agent restarts at once. Each kill has all its labels. */
+        /** The agent restarts at once. Each kill has all its labels, unless another container of its pod is killed at that moment. */
         RESTARTS,
         /** Also the agent or the API server stay down. A kill in that time may lack labels, but has no wrong one. */
         OUTAGES,
@@ -155,7 +155,7 @@ final class CounterStory implements AutoCloseable {
                 (labels, count) -> assertTrue(count <= kills(kill -> labels.fits(kill.labels)), labels + ": " + story));
         if (!losesState) {
             for (Kill each : trueKills) {
-                long watched = kills(kill -> kill.labels.equals(each.labels) && wasWatched(kill));
+                long watched = kills(kill -> kill.labels.equals(each.labels) && wasWatched(kill) && !isAmbiguous(kill));
                 assertTrue(counted.getOrDefault(each.labels, 0) >= watched, each + ": " + story);
             }
         }
@@ -169,6 +169,14 @@ final class CounterStory implements AutoCloseable {
         return blindSeconds
                 .get(kill.second - SECONDS_TO_COUNT, kill.second + SECONDS_TO_COUNT)
                 .isEmpty();
+    }
+
+    /** A pod's counter does not say which of two containers had which kill, if both are removed before it stops rising. */
+    private boolean isAmbiguous(Kill kill) {
+        return kills(other -> other.labels.pod.equals(kill.labels.pod)
+                        && !other.labels.container.equals(kill.labels.container)
+                        && Math.abs(other.second - kill.second) <= 2)
+                > 0;
     }
 
     /** Nothing scrapes for longer than a query's range, while pods change and are killed. */

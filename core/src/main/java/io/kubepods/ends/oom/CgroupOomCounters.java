@@ -72,6 +72,9 @@ final class CgroupOomCounters {
     /** Ticks since the cgroup was found. */
     private int age;
 
+    /** The age at the last read of memory.events that had a value; 0 before the first. */
+    private int readAtAge;
+
     private int removedAtAge;
     private int ticksWaiting;
     private boolean hasWaitedTooLong;
@@ -105,6 +108,7 @@ final class CgroupOomCounters {
         age++;
         boolean wasRead = !isRemoved() && OomEvent.KILL.valueIn(cgroup) != Value.ABSENT;
         if (wasRead) {
+            readAtAge = age;
             followReset();
         }
         updateKills(wasRead);
@@ -215,6 +219,11 @@ final class CgroupOomCounters {
             unrecorded += child.unrecorded(event);
         }
         return unrecorded;
+    }
+
+    /** True if this cgroup was still read after the parent's last kill. Its own counter then has all its part of the parent's kills. */
+    boolean hasOutlivedKillsOf(CgroupOomCounters above) {
+        return readAtAge > 0 && age - readAtAge <= above.kills.ticksSinceRise();
     }
 
     void markRemoved() {

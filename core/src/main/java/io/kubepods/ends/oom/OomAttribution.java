@@ -98,7 +98,8 @@ final class OomAttribution {
     /** Returns null unless all suspects are instances of one container, or there is just one suspect. */
     private @Nullable CgroupOomCounters onlyRemovedChild(CgroupOomCounters parent, UnexplainedEvents left) {
         List<CgroupOomCounters> suspects = parent.children().stream()
-                .filter(child -> child.isRemoved() && !child.owner.isSandbox() && !hasGroupKillInLog(child))
+                .filter(child -> child.isRemoved() && !child.hasOutlivedKillsOf(parent))
+                .filter(child -> !child.owner.isSandbox() && !hasGroupKillInLog(child))
                 .toList();
         if (suspects.isEmpty()) {
             return null;

@@ -439,6 +439,32 @@ class OomLedgerTest extends NodeScenario {
         assertEquals("2 container_limit=1", oom.shown("shop-0"));
     }
 
+    /** The kubelet stops a Job's sidecars soon after its main container has ended. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aContainerThatHasOutlivedTheKillIsNoSuspect(boolean isPodRemoved) {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.remove(containerPath(1, 1));
+        oom.tick();
+        oom.remove(isPodRemoved ? podPath(1) : containerPath(1, 2));
+        oom.settle();
+        assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
+    }
+
+    @Test
+    void theNextInstanceDoesNotGetTheKillIfItIsRemovedATickLater() {
+        oom.twoContainers("max");
+        oom.ownLimit(containerPath(1, 1), 1);
+        oom.remove(containerPath(1, 1));
+        oom.container(1, 3, "max", MEBI_20);
+        node.name(uid(1), "shop-0", Map.of(id(1), "api~", id(2), "log", id(3), "api"));
+        oom.tick();
+        oom.remove(containerPath(1, 3));
+        oom.settle();
+        assertEquals(id(1), node.sampler.ooms().get(0).containerId());
+    }
+
     @Test
     void killsOfAnUnseenContainerBelongToThePod() {
         oom.twoContainers("max");
