@@ -292,9 +292,14 @@ final class CounterStory implements AutoCloseable {
         if (series.name().endsWith("_periods_total")) {
             return 10 * seconds;
         }
-        return series.name().matches(".*_(terminations|evictions)_total")
-                ? terminations.getOrDefault(pod, 0) - first
-                : seconds;
+        if (!series.name().matches(".*_(terminations|evictions)_total")) {
+            return seconds;
+        }
+        // After an outage, the status may no longer show the exit of a killed container.
+        long withoutCause = series.label("cause").equals("unknown")
+                ? kills(kill -> kill.labels.pod.equals(pod) && !wasWatched(kill))
+                : 0;
+        return terminations.getOrDefault(pod, 0) + withoutCause - first;
     }
 
     private static Set<String> countersNotSeenBy(Scraper scraper) {
