@@ -83,7 +83,7 @@ public final class NodeSampler implements AutoCloseable {
         if (parts.tree.isListingIncomplete() && !parts.oomLedger.hasStarted()) {
             return; // the ledger's first tick must see all cgroups, or it would count their kills again later
         }
-        parts.readers.tick(now); // reads cpu.stat, memory.events and some memory usage
+        parts.readers.tick(now); // reads memory.events, cpu.stat, memory.current and more
         parts.oomHistory.readLog(now); // after memory.events, whose kills are then in the log by the next tick
         parts.oomReader.tick(now); // counts OOM kills
         parts.terminations.tick(parts.oomHistory, now, parts.wallMillis.getAsLong()); // finds why containers ended
