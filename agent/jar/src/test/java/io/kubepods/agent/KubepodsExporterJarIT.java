@@ -91,6 +91,8 @@ class KubepodsExporterJarIT {
                 .filter(name -> !name.equals("kubepods_pod_memory_recommended_limit_bytes"))
                 // Each OOM of the demo has a container.
                 .filter(name -> !name.equals("kubepods_pod_unattributed_oom_last_timestamp_seconds"))
+                // At each of its kills, the killed process has held the most memory. KillMessagesTest has others.
+                .filter(name -> !name.equals("kubepods_alert_memory_part_bytes"))
                 // It has no kubelet that measures disk space.
                 .filter(name -> !name.startsWith("kubepods_pod_ephemeral_storage_"))
                 .toList();
