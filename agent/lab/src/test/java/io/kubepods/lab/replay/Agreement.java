@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,13 +34,16 @@ final class Agreement {
 
     private final String namespace;
     private final Commands commands;
+    private final Predicate<String> isWatchBehind;
     private String summary = "";
     private List<Object> lastState = List.of();
     private Instant lastAskedAt = Instant.EPOCH;
 
-    Agreement(String namespace, Commands commands) {
+    /** @param isWatchBehind takes a pod's path */
+    Agreement(String namespace, Commands commands, Predicate<String> isWatchBehind) {
         this.namespace = namespace;
         this.commands = commands;
+        this.isWatchBehind = isWatchBehind;
     }
 
     List<String> contradictions(Explanation explanation, List<OngoingProblem> series, Instant now)
@@ -148,10 +152,10 @@ final class Agreement {
         }
     }
 
-    private static void compareIncidents(Replica pod, Incidents incidents, List<String> found) {
+    private void compareIncidents(Replica pod, Incidents incidents, List<String> found) {
         for (Incidents.Incident incident : incidents.incidents()) {
             Problem problem = incident.problems().get(0);
-            if (incident.podPath().equals(pod.podPath())) {
+            if (incident.podPath().equals(pod.podPath()) && !mayMissRaise(incident, pod)) {
                 compareFix("incidents", problem, pod, found);
             }
             if (incident.podPath().equals(pod.podPath())
@@ -159,6 +163,15 @@ final class Agreement {
                 found.add("incidents has " + problem.id() + ", but explain has " + ids(pod));
             }
         }
+    }
+
+    /** incidents fetches no pod for an OOM kill. So it learns of a raised limit only when the agent does, and explain drops the values first. */
+    private boolean mayMissRaise(Incidents.Incident incident, Replica pod) {
+        Problem kill = incident.problems().get(0);
+        return incident.oomCause() != null
+                && isWatchBehind.test(pod.podPath())
+                && pod.problems().stream()
+                        .anyMatch(each -> each.isSameEnd(kill) && each.edits().isEmpty());
     }
 
     private static Stream<Problem> ofWorkloads(TopReport top) {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Holds changes back for a random time, and keeps their order. Times are in milliseconds. */
 final class Delay {
@@ -26,6 +27,10 @@ final class Delay {
         while (!held.isEmpty() && held.element().until <= now) {
             receiver.accept(held.remove().change);
         }
+    }
+
+    boolean holds(Predicate<Change> which) {
+        return held.stream().map(Held::change).anyMatch(which);
     }
 
     void clear() {

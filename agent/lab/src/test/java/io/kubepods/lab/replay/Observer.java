@@ -57,7 +57,7 @@ final class Observer {
         stagedAt = clock.instant();
         target = Target.parse(trouble.target(), trouble.name());
         commands = new Commands(variant.collector, variant.cluster);
-        agreement = new Agreement(trouble.name(), commands);
+        agreement = new Agreement(trouble.name(), commands, variant::isWatchBehind);
         agentAgreement = new AgentAgreement(trouble, variant);
         withoutAgents = new ObserverWithoutAgents(trouble, new Commands(variant.withoutAgents, variant.cluster));
     }
