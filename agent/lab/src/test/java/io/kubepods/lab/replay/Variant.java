@@ -135,11 +135,7 @@ final class Variant implements AutoCloseable {
 
     /** True if the API server has a change of this pod that has not reached the agent yet. */
     boolean isWatchBehind(String podPath) {
-        return watch.holds(change -> {
-            JsonNode metadata = change.object().path("metadata");
-            return podPath.equals(metadata.path("namespace").asString() + "/"
-                    + metadata.path("name").asString());
-        });
+        return watch.holds(change -> podPath.equals(change.path()));
     }
 
     Instant installedAt() {
