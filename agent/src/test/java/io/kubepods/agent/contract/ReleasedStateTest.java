@@ -32,7 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
             "cd7c01b8",
             "4c4a60a2",
             "f0eb8269",
-            "a565b302"
+            "a565b302",
+            "5f58625d"
         })
 class ReleasedStateTest {
     private static final JsonMapper JSON = JsonMapper.shared();

@@ -1,0 +1,301 @@
+# Scraping, alerts and dashboards for kube-prometheus-stack, as in recommended.yaml. It changes the defaults that are commented out below.
+recommended: false
+
+# Privilege level: full (root, privileged), standard (no root) or minimal (no hostPID either). deploy/README.md explains each.
+level: full
+
+# docs/metrics.md says what each profile contains.
+metrics:
+  # Choose lean, or essential for a large or hosted store. The others are full, alerts and verdicts.
+  # Recommended: lean.
+  # profile: full
+  # Metrics to add to the profile, for example [kubepods_pod_tcp_*, container_oom_events_total].
+  include: []
+  # Labels of pods to export and to add to their alerts (--kube.pod-labels). [team] gives label_team, by which Alertmanager can route.
+  podLabels: []
+
+throttle:
+  # A CPU limit that keeps delaying work by this long is a warning, and fires KubepodsThrottledTooLong. 100ms to 30s. Default: 150ms.
+  delayThreshold: ""
+memory:
+  # A working set above this share of its limit fires KubepodsMemoryNearLimit. 50% to 100%. Default: 95%. The classic alerts ignore it.
+  threshold: ""
+
+image:
+  # Added before the repository, for example registry.example.com.
+  registry: ""
+  # The image without its tag. If it begins with a registry, no other registry is added.
+  repository: kubepods-exporter
+  # Default: the chart's appVersion. Give each of your own builds a new tag, or an upgrade keeps the old image.
+  tag: ""
+  # sha256:…, used instead of the tag.
+  digest: ""
+  # Always, IfNotPresent or Never.
+  pullPolicy: IfNotPresent
+# Secrets for the registry: [{name: my-registry}]
+imagePullSecrets: []
+# Shared with other charts of the same release. They take precedence over image.registry, and are added to imagePullSecrets.
+global:
+  imageRegistry: ""
+  imagePullSecrets: []
+
+# Name of all objects. Default: RELEASE-kubepods-exporter, or the release name if it contains kubepods-exporter.
+fullnameOverride: ""
+# Replaces kubepods-exporter in that name and in the label app.kubernetes.io/name. It cannot be changed after the installation, because a
+# DaemonSet's selector is fixed.
+nameOverride: ""
+# Labels of all objects and pods.
+commonLabels: {}
+
+namespace:
+  # Create the namespace with the labels below. Use this with helm template and kubectl apply. helm install fails with it, because it stores
+  # the release in a namespace that must exist already.
+  create: false
+  # Pod Security Standards. Every level mounts /sys/fs/cgroup by hostPath, which only the level privileged allows.
+  labels:
+    pod-security.kubernetes.io/enforce: privileged
+    pod-security.kubernetes.io/audit: privileged
+    pod-security.kubernetes.io/warn: privileged
+
+# Labels and annotations of the pods.
+podLabels: {}
+podAnnotations: {}
+
+# No CPU limit, because the agent would be throttled when the node is busy. deploy/README.md says how much it uses.
+resources:
+  requests:
+    cpu: 50m
+    memory: 176Mi
+  limits:
+    memory: 384Mi
+# Largest size of the JVM's heap, for example 128Mi. Default: 92Mi, which is enough for 900 pods. Raise the memory limit by as much.
+heap: ""
+
+# The kubelet evicts critical pods last.
+priorityClassName: system-node-critical
+resourceQuota:
+  # Create a quota for critical pods. GKE refuses them outside kube-system without one. It does no harm elsewhere. Recommended: true.
+  # create: false
+  # Number of critical pods in the namespace, at least one for each node.
+  pods: 10000
+# Tolerates every taint, because metrics are needed most on nodes that are drained, full or not ready.
+tolerations:
+  - operator: Exists
+# Nodes that run an agent.
+nodeSelector:
+  kubernetes.io/os: linux
+# Nodes of Fargate and virtual-kubelet are excluded unless nodeAffinity says which nodes are required.
+affinity: {}
+
+# Nodes that are updated at the same time.
+maxUnavailable: 10%
+# Replaces the rolling update, for example {type: OnDelete}.
+updateStrategy: {}
+revisionHistoryLimit: 10
+# After SIGTERM, the agent finishes open responses for up to 10 s.
+terminationGracePeriodSeconds: 15
+
+# Keeps OOM counts and open alerts over restarts (--state.file).
+state:
+  # hostPath   counts survive upgrades
+  # emptyDir   counts survive a restart of the container, but not of the pod
+  # none       counts start from zero after each restart
+  # Default: hostPath at level full or with prepareHostPath, and otherwise emptyDir.
+  type: ""
+  # At the levels minimal and standard it must exist and be writable for user 10990, unless prepareHostPath is set.
+  hostPath: /var/lib/kubepods-exporter
+  # Keep the state on the node at the levels minimal and standard. An init container gives the directory to the agent's user.
+  # It runs as root, with only the capability CHOWN.
+  prepareHostPath: false
+
+# Write verdicts as Events on the pod: OOM kills, leaks, evictions (--kube.events). Adds the permission to create events.
+kubeEvents: false
+
+kubelet:
+  # Read the kubelet's configuration (--kubelet.config). Adds the permission to get nodes/configz, which needs Kubernetes 1.33.
+  config: false
+  # Read disk space from the kubelet (--kubelet.stats). Adds the permission to get nodes/stats, and up to two series for each pod.
+  stats: false
+  # For kubelets with a serving certificate that is not signed by the cluster's CA.
+  insecureSkipTlsVerify: false
+
+web:
+  # Serve pages and JSON only on loopback (--web.private-reports), so that pods cannot read them. The kubectl plugin and port forwarding
+  # still work, but there is no helm test. Metrics and probes stay open. Recommended: true.
+  # privateReports: false
+  # TLS, users and HTTP headers (--web.config.file). Each key is a file of a Secret, which is mounted as a directory. The key web-config.yaml
+  # is required and refers to the other files by relative paths.
+  #   web-config.yaml: |
+  #     tls_server_config: {cert_file: tls.crt, key_file: tls.key}
+  #   tls.crt: …
+  #   tls.key: …
+  config: {}
+  # An existing Secret to use instead of config, for example from cert-manager. It needs the key web-config.yaml.
+  existingSecret: ""
+  # True if the config enables TLS. Probes and the PodMonitor then use HTTPS; podMonitor.endpoint may need a tlsConfig.
+  tls: false
+  # True if the config requires client certificates. The kubelet's probes have none, so they only open a TCP connection.
+  clientCertificates: false
+  # Authorize clients through the Kubernetes API (--web.kubernetes-auth). Adds the permission to create tokenreviews and subjectaccessreviews,
+  # and a ClusterRole with the suffix -reader, which may read the metrics, the page and the JSON.
+  kubernetesAuth: false
+
+# Port of the agent in its pod.
+port: 10990
+# The Service leads to the agent on the client's own node. Prometheus scrapes the pods.
+service:
+  port: 10990
+  labels: {}
+  # For scraping without the Operator, if Prometheus looks for annotations: {prometheus.io/scrape: "true"}
+  annotations: {}
+
+# More flags, for example [--log.format=json]. `kubepods-exporter serve --help` lists them.
+extraArgs: []
+# Environment variables: a list as in a container, or a map of names and values.
+env: null
+extraVolumes: []
+extraVolumeMounts: []
+# Added to what the level needs, or replaces it.
+podSecurityContext: {}
+containerSecurityContext: {}
+# More objects to install. Templates in them are rendered.
+extraObjects: []
+
+rbac:
+  # Create a ClusterRole and a ClusterRoleBinding. Without them, metrics have no pod names.
+  create: true
+serviceAccount:
+  # Create a ServiceAccount. Otherwise set the name of an existing one.
+  create: true
+  # Default: the name of the other objects.
+  name: ""
+  # Annotations of the new ServiceAccount.
+  annotations: {}
+
+# For users of `kubectl kubepods`. docs/plugin.md says what they can see.
+plugin:
+  # Create their roles, and with web.kubernetesAuth the ServiceAccount whose tokens the plugin sends. Needs rbac.create.
+  rbac: true
+  # Who gets these roles, as in a RoleBinding: [{kind: Group, name: on-call}]
+  subjects: []
+  # Also let them read the logs of all pods, from which explain shows the cause of a crash. Logs can hold secrets.
+  logs: false
+  # The Service from which advise reads the history: monitoring/prometheus-operated:9090
+  # A role for it allows every GET request, not only queries. So they get one only for the usual Services of Prometheus and Thanos Query, where
+  # a GET changes nothing.
+  prometheus: ""
+  # Give them that role for any other Service too. On VictoriaMetrics, a GET can write series and delete data; see docs/plugin.md.
+  prometheusAllowEveryGet: false
+
+# For the Prometheus Operator.
+podMonitor:
+  # Create a PodMonitor for /metrics. Recommended: true.
+  # enabled: false
+  # Default: monitoring.coreos.com/v1. The managed Prometheus of AKS needs azmonitoring.coreos.com/v1.
+  apiVersion: ""
+  # Default: the agent's namespace.
+  namespace: ""
+  # Labels that your Prometheus selects. kube-prometheus-stack needs {release: NAME}, with the name of its release. additionalLabels means the same.
+  labels: {}
+  # Scrape interval.
+  interval: 15s
+  # Keep the classic histograms if Prometheus scrapes native ones.
+  scrapeClassicHistograms: false
+  # Also scrape /metrics/cadvisor, with the labels of the kubelet's job. Drop the same metrics from that job, or they count twice.
+  # cadvisorRelabelings and cadvisorMetricRelabelings replace your other relabelings and metricRelabelings for this endpoint.
+  cadvisor: false
+  # Added to each endpoint: tlsConfig, authorization, basicAuth, … Relabelings are appended to the chart's own.
+  # web.kubernetesAuth needs the token of a ServiceAccount that is bound to the ClusterRole …-reader, from a Secret in this namespace:
+  #   authorization: {credentials: {name: scraper-token, key: token}}
+  # web.tls may need the CA of the serving certificate:
+  #   tlsConfig: {serverName: kubepods-exporter, ca: {secret: {name: scraper-ca, key: ca.crt}}}
+  endpoint: {}
+  # Also possible: annotations, scrapeTimeout, relabelings, metricRelabelings, tlsConfig, authorization, basicAuth, proxyUrl, sampleLimit,
+  # podTargetLabels, attachMetadata and the other fields that values.schema.json lists.
+
+# A ServiceMonitor instead of the PodMonitor, for a Prometheus that selects no PodMonitors. The same fields are possible.
+serviceMonitor:
+  enabled: false
+  namespace: ""
+  labels: {}
+  interval: 15s
+  cadvisor: false
+  endpoint: {}
+
+# prometheus.monitor is another name of serviceMonitor, as in the charts of prometheus-node-exporter and kube-state-metrics. Its fields win.
+prometheus: {}
+
+prometheusRule:
+  # Create a PrometheusRule with the rules of deploy/rules. Recommended: true.
+  # enabled: false
+  # workloads  one alert for each workload and container. Choose them for a new installation
+  # portable   the same alerts, but one for each pod
+  # classic    older rules, which compute the alerts from the metrics
+  # Recommended: workloads.
+  # alerts: classic
+  # Two more alerts, which fire for each container. deploy/rules/plain.rules.yaml has their rules.
+  plain:
+    # KubepodsOomKill fires for each OOM kill.
+    oomKill: false
+    # KubepodsThrottleRatioHigh fires if the throttle ratio stays above the threshold for 15 minutes.
+    throttleRatio: false
+    # From 0 to below 1.
+    throttleRatioThreshold: 0.25
+  # Default: the agent's namespace.
+  namespace: ""
+  # Labels that your Prometheus selects. kube-prometheus-stack needs {release: NAME}, with the name of its release. additionalLabels means the same.
+  labels: {}
+  # Alerts to leave out, for example [KubepodsCpuContention] or {KubepodsCpuContention: true}.
+  disabled: null
+  # Other thresholds of the classic alerts, for example {KubepodsThrottled: 0.5}. deploy/rules/CLASSIC.md says what each one means.
+  thresholds: {}
+  # Fixed severities, for example {KubepodsThrottledTooLong: info, KubepodsOom: critical}.
+  severities: {}
+  # The waiting time, severity and labels of single alerts, for example {KubepodsThrottledTooLong: {for: 20m, severity: info, labels: {channel: cpu}}}.
+  # With the alerts by workload, a waiting time needs Prometheus 2.42 or later.
+  customRules: {}
+  # Your own rules, as in a rule file. Helm leaves their templates unchanged.
+  additionalRules: []
+  # Labels to add to every alert, for example {environment: production}. A label severity replaces that of all alerts, except for those in severities.
+  additionalRuleLabels: {}
+  # Alert only on pods of these namespaces, for example [shop, team-*]. [] means all. Alerts about nodes and agents stay.
+  namespaces: []
+  # Never alert on pods of these namespaces.
+  excludedNamespaces: []
+  # Labels that your scrape adds and that differ between nodes, for example [rack]. The alerts by workload drop them, like the zone and the machine type.
+  nodeLabels: []
+  # Address of your own runbooks, for example https://wiki.example.com/alerts/ with the last slash. The alert's name in lower case is added to it.
+  runbookUrl: ""
+  # Address of your Grafana, for example https://grafana.example.com. Each alert then links to its dashboard, in the annotation dashboard_url.
+  grafanaUrl: ""
+
+openshift:
+  # Let the platform's Prometheus scrape the agents. That for user workloads replaces the namespace of every series. This creates a Role. The
+  # namespace also needs the label openshift.io/cluster-monitoring=true, which namespace.create adds.
+  clusterMonitoring: false
+
+# Dashboards for Grafana's sidecar, or for its Operator.
+dashboards:
+  # Create a ConfigMap for each dashboard in dashboards/. Recommended: true.
+  # enabled: false
+  # Default: the agent's namespace.
+  namespace: ""
+  # Labels that the sidecar selects.
+  labels:
+    grafana_dashboard: "1"
+  # Annotations, for example for the folder.
+  annotations: {}
+  # For the Grafana Operator: the labels of your Grafana object, for example {dashboards: grafana}. Adds a GrafanaDashboard for each ConfigMap.
+  grafanaInstanceLabels: {}
+
+networkPolicy:
+  # Allow connections only from the peers below, and to the API server; with kubelet.config or .stats also to the kubelet. Its probes always
+  # pass.
+  enabled: false
+  # NetworkPolicyPeers that may scrape. [] allows all. openshift.clusterMonitoring adds the platform's Prometheus.
+  from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: monitoring
+  # Ports of the API server: of its Service and of its pods.
+  apiServerPorts: [443, 6443]
