@@ -150,8 +150,8 @@ public final class NodeSampler implements AutoCloseable {
         return parts.terminations.log().incidents();
     }
 
-    /** Returns the highest working sets to export. Call within {@link #sample}. */
-    public synchronized List<WorkingSetPeaks.Peak> workingSetPeaks() {
+    /** Returns the peaks of memory to export. Call within {@link #sample}. */
+    public synchronized List<MemoryPeaks.Peak> memoryPeaks() {
         return parts.peaks.update(parts.clock.getAsLong());
     }
 

@@ -36,7 +36,7 @@ final class Parts {
     final Terminations terminations;
     final OomHistory oomHistory;
     final OomLedger oomLedger;
-    final WorkingSetPeaks peaks;
+    final MemoryPeaks peaks;
     final OomCauseReader oomReader;
     final NamespaceCheck namespaces;
     final RuntimeWatcher runtimeWatcher;
@@ -71,7 +71,7 @@ final class Parts {
         terminations = new Terminations(model, readers.memories(), readers.oomHandlers(), pods);
         oomHistory = new OomHistory(clock, () -> wallMillis.getAsLong(), terminations.oomRecords());
         oomLedger = new OomLedger(oomHistory, pods);
-        peaks = new WorkingSetPeaks(model, terminations, pods);
+        peaks = new MemoryPeaks(model, terminations, pods);
         oomReader = new OomCauseReader(oomLedger, cgroups, directories);
         namespaces = new NamespaceCheck(cgroupfs, tree, readers.processes());
         RuntimeFinder runtimes = new RuntimeFinder(values, procfs);

@@ -2,6 +2,7 @@ package io.kubepods.sampler;
 
 import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.cpuStat;
+import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.measure.node.ContainerState;
@@ -50,6 +51,31 @@ class CpuInTicksTest extends NodeScenario {
             node.tick();
         }
         assertEquals(Boolean.getBoolean("kubepods.unwatched") ? 15 : 4, node.readsOf(CONTAINER, "cpu.max"));
+    }
+
+    @Test
+    void aPodsCountersAreReadOnlyIfItMayHaveALimit() {
+        start();
+        node.write(podPath(1), "cpu.max", "max 100000\n");
+        node.ticks(5);
+        node.reads.clear();
+        node.ticks(10);
+        assertEquals(Boolean.getBoolean("kubepods.unwatched") ? 10 : 0, node.readsOf(podPath(1), "cpu.stat"));
+
+        node.write(podPath(1), "cpu.max", "50000 100000\n");
+        node.reads.clear();
+        node.ticks(10);
+        assertEquals(10, node.readsOf(podPath(1), "cpu.stat"));
+    }
+
+    @Test
+    void aPodsCountersAreReadWhileItsLimitIsUnknown() {
+        start();
+        node.write(podPath(1), "cpu.max", "");
+        node.ticks(5);
+        node.reads.clear();
+        node.ticks(10);
+        assertEquals(10, node.readsOf(podPath(1), "cpu.stat"));
     }
 
     /** An older container may have taken days for the usage in its first read. */

@@ -152,6 +152,11 @@ final class DemoContainer {
                     oomKill();
                 }
             }
+            case MEMORY_SPIKES -> {
+                want(0.03);
+                int second = periods / PERIODS_PER_SECOND % 240;
+                scope.holdAnon(spec.anonMi() * MEBI * (second >= 95 && second < 98 ? 3.75 : 1));
+            }
             case CACHE -> {
                 want(0.18);
                 scope.readFiles((4.5 + 2 * host.random.nextDouble()) * MEBI);

@@ -38,6 +38,8 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         LEAK,
         /** The same, after almost seven minutes. */
         SLOW_LEAK,
+        /** Needs almost four times its usual memory for 3 s, every four minutes. Most scrapes miss that. */
+        MEMORY_SPIKES,
         /** Uses far more CPU than it requests. Once it also fills the node's memory. */
         HOG,
         /** Waits for the CPUs that {@link #HOG} uses. */
@@ -96,6 +98,7 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         web         auth-7c6b5d8f94-h7wxm         auth           auth            450  500  64 128 CHOPPY  1  8  38
         web         frontend-6f9d4c7b58-s2kpl     frontend       nginx            50    0  64 128 CROWDED 1  4  27
         web         basket-8b7d6c5f49-v5njr       basket         node            100  300 128 256 SLOW_LEAK 1 11 88
+        web         exports-7d9c6b8f54-n8rjc      exports        python3          50    0 128 256 MEMORY_SPIKES 1 4 60
         """;
 
     /**

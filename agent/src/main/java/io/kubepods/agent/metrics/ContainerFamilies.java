@@ -18,7 +18,7 @@ import io.kubepods.measure.throttling.Delay;
 import io.kubepods.measure.throttling.LimitDelays;
 import io.kubepods.measure.throttling.TickHistogram;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.sampler.WorkingSetPeaks;
+import io.kubepods.sampler.MemoryPeaks;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
 import java.util.List;
@@ -36,11 +36,15 @@ import java.util.function.ToLongFunction;
  * </pre>
  */
 final class ContainerFamilies {
-    static final List<Family<WorkingSetPeaks.Peak>> PEAKS = new Families<WorkingSetPeaks.Peak>()
-            .amount("kubepods_container_memory_working_set_max_bytes", WorkingSetPeaks.Peak::bytes)
+    static final List<Family<MemoryPeaks.Peak>> PEAKS = new Families<MemoryPeaks.Peak>()
+            .amount("kubepods_container_memory_working_set_max_bytes", MemoryPeaks.Peak::workingSet)
             .help(
                     "Highest working set of the container in the last 70 s, from a read in each tick (1 s by default). After an OOM kill at the container's own limit, it is that limit."
                             + " It spans restarts of the container, and stays for 70 s after the container has ended.")
+            .add("kubepods_container_memory_unreclaimable_max_ratio", MemoryPeaks.Peak::unreclaimableShare)
+            .help(
+                    "Highest share of the memory limit that the container used in the last 70 s, without page cache and reclaimable slab."
+                            + " It is 1 after an OOM kill at the container's or the pod's limit. It stays for 70 s after the container has ended. No series without a limit.")
             .toList();
 
     private ContainerFamilies() {}
@@ -256,8 +260,8 @@ final class ContainerFamilies {
         return number == Value.ABSENT ? Double.NaN : number;
     }
 
-    static Labels labels(WorkingSetPeaks.Peak peak) {
-        WorkingSetPeaks.Name name = peak.name();
+    static Labels labels(MemoryPeaks.Peak peak) {
+        MemoryPeaks.Name name = peak.name();
         return Labels.of("container", name.container(), "namespace", name.namespace(), "pod", name.pod());
     }
 

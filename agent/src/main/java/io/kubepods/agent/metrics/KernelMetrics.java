@@ -14,8 +14,8 @@ import io.kubepods.measure.node.NodeState;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.node.SliceState;
 import io.kubepods.measure.readers.Extra;
+import io.kubepods.sampler.MemoryPeaks;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.sampler.WorkingSetPeaks;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class KernelMetrics implements MetricSource {
 
     private final Table<ContainerState> containers;
 
-    private final Table<WorkingSetPeaks.Peak> peaks;
+    private final Table<MemoryPeaks.Peak> peaks;
     private final Table<PodState> pods;
 
     private final Table<SliceState> slices;
@@ -70,7 +70,7 @@ public final class KernelMetrics implements MetricSource {
                 ContainerFamilies.all(settings.profile().has("kubepods_container_cpu_throttle_tick_ratio")),
                 ContainerFamilies::labels,
                 container -> new Revision(container, container.pod().revision()));
-        peaks = settings.table(ContainerFamilies.PEAKS, ContainerFamilies::labels, WorkingSetPeaks.Peak::name);
+        peaks = settings.table(ContainerFamilies.PEAKS, ContainerFamilies::labels, MemoryPeaks.Peak::name);
         slices = settings.table(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));
         oomsTotal = settings.table(OomFamilies.ALL_OOMS, OomFamilies::labels, DelayedCount::key);
         containerOoms = settings.table(
@@ -109,7 +109,7 @@ public final class KernelMetrics implements MetricSource {
         TerminationLog.Exported ends = sampler.terminations(all -> all.log().counts());
         containers.collect(model.shownContainers(), scrape);
         if (peaks.isWanted(scrape)) {
-            peaks.collect(sampler.workingSetPeaks(), scrape);
+            peaks.collect(sampler.memoryPeaks(), scrape);
         }
         requests.collect(model.shownPods(), scrape);
         if (oomsTotal.isWanted(scrape)) {

@@ -4,18 +4,24 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.PlainNode;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.TestContainer;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.linux.cgroup.CgroupFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** kubepods_container_memory_working_set_max_bytes, for a container that uses 80Mi of its 256Mi. */
@@ -53,11 +59,7 @@ class HighestWorkingSetTest {
     }
 
     private void use(long anonymous, long cache) {
-        node.node.write(pod.main.path(), "memory.current", ((anonymous + cache) << 20) + "\n");
-        node.node.write(
-                pod.main.path(),
-                "memory.stat",
-                "anon " + (anonymous << 20) + "\ninactive_file " + (cache << 20) + "\n");
+        pod.main.useWithCache(anonymous, 0, cache);
     }
 
     @ParameterizedTest
@@ -94,6 +96,38 @@ class HighestWorkingSetTest {
         node.pass(1);
         spike(pod, 200);
         expectAfter(1, 200);
+    }
+
+    /** The kernel frees cache as fast as the program grows, so the usage stays the same. */
+    @ParameterizedTest
+    @CsvSource({"container, max", "pod, max", "container, high"})
+    void aSpikeShowsWhilePageCacheFillsTheLimit(String limitOf, String event) throws IOException {
+        List<String> counting = PlainNode.upwards(pod.main.path());
+        use(80, 175);
+        expectAfter(80, 80);
+        for (int spike = 1; spike <= 13; spike++) {
+            for (String cgroup : counting.subList(limitOf.equals("pod") ? 1 : 0, counting.size())) {
+                node.node.write(cgroup, "memory.events", event + " " + 100 * spike + "\noom_kill 0\n");
+            }
+            use(200, 55);
+            node.pass(3);
+            use(80, 175);
+            expectAfter(1, 200);
+            expectAfter(93, 80);
+        }
+    }
+
+    @Test
+    void allContainersOfAFullNodeShowTheirSpikesWhileTheyGrow() throws IOException {
+        List<TestContainer> containers = IntStream.range(0, 110)
+                .mapToObj(number -> node.runWithSidecar("shop", "web-" + number))
+                .flatMap(each -> each.containers.stream())
+                .toList();
+        for (int mebibytes : new int[] {40, 42, 40, 42, 40, 55, 40}) {
+            containers.forEach(each -> each.use(mebibytes));
+            node.pass(1);
+        }
+        assertEquals(220, Collections.frequency(scrape().values(), 55L));
     }
 
     @Test
@@ -163,6 +197,17 @@ class HighestWorkingSetTest {
     @Test
     void aTickReadsMemoryStatOnlyAfterGrowth() throws IOException {
         node.setScraperUp(false);
+        node.pass(600);
+        long before = readsOfMemoryStat();
+        node.pass(20);
+        assertTrue(readsOfMemoryStat() - before <= 3, "only for the history and the recommendations");
+    }
+
+    @Test
+    void anIdleContainerWithAFullCacheCostsNoRead() throws IOException {
+        node.setScraperUp(false);
+        use(80, 175);
+        node.node.count(pod.main.path(), PlainNode.Event.MAX, 500);
         node.pass(600);
         long before = readsOfMemoryStat();
         node.pass(20);

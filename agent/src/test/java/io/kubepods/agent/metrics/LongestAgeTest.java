@@ -50,7 +50,7 @@ class LongestAgeTest {
 
     /** Families that depend on what an agent has seen earlier. */
     private static final Pattern HISTORY = Pattern.compile(
-            ".*(last_seen|_drift|_problem|_alert|recommend|working_set_max|cpu_throttle_|contention|container_cpu_stalled|_ooms_|_oom_(kills|incidents|events|last)|node_info).*");
+            ".*(last_seen|_drift|_problem|_alert|recommend|working_set_max|unreclaimable_max|cpu_throttle_|contention|container_cpu_stalled|_ooms_|_oom_(kills|incidents|events|last)|node_info).*");
 
     private final Random random = Seed.random(LongestAgeTest.class);
     private final Set<String> seen = new TreeSet<>();

@@ -301,9 +301,11 @@ class ProfilesTest {
             int delays = 110;
             int zerosOfOoms = 110;
             int peaksRequestsAndPressure = 4 * 220;
-            assertTrue(troubled.alerts <= 4_600 + delays + alerts + zerosOfOoms, troubled::toString);
+            int shares = 110;
+            assertTrue(troubled.alerts <= 4_600 + delays + alerts + zerosOfOoms + shares, troubled::toString);
             assertTrue(
-                    usual.lean <= 9_000 + killCounters + delays + alerts + zerosOfOoms + peaksRequestsAndPressure,
+                    usual.lean
+                            <= 9_000 + killCounters + delays + alerts + zerosOfOoms + peaksRequestsAndPressure + shares,
                     usual::toString);
             assertTrue(usual.leanCadvisor < 3_500, usual::toString);
         }

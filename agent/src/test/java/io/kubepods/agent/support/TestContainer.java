@@ -7,6 +7,9 @@ import static io.kubepods.PlainNode.uid;
 
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 
 /** A container of a {@link TestPod}: its cgroup, its spec and its status. */
@@ -92,6 +95,16 @@ public final class TestContainer {
         writeUse(
                 podPath(pod.number),
                 pod.containers.stream().mapToLong(each -> each.usedMebibytes).sum());
+    }
+
+    /** Like {@link #use}, with this much page cache on the kernel's two lists. Leaves the pod's files alone. */
+    public void useWithCache(long anonymous, long activeCache, long inactiveCache) {
+        node.write(path, "memory.current", ((anonymous + activeCache + inactiveCache) << 20) + "\n");
+        node.write(
+                path,
+                "memory.stat",
+                "anon %d\nactive_file %d\ninactive_file %d\n"
+                        .formatted(anonymous << 20, activeCache << 20, inactiveCache << 20));
     }
 
     private void writeUse(String cgroup, long used) {
@@ -226,6 +239,21 @@ public final class TestContainer {
     public void killProcess() {
         node.count(path, PlainNode.Event.OOM, 1);
         node.count(path, PlainNode.Event.OOM_KILL, 1);
+    }
+
+    /** The kernel names the pod's cgroup even if its only container has the same limit, because the sandbox is charged to the pod too. */
+    public void killProcessAtPodsLimit() throws IOException {
+        node.count(podPath(pod.number), PlainNode.Event.OOM, 1);
+        node.count(path, PlainNode.Event.OOM_KILL, 1);
+        String report = """
+                4,10,%1$d,-;dd invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=999
+                6,11,%1$d,-;memory: usage 262144kB, limit 262144kB, failcnt 18
+                6,12,%1$d,-;oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),oom_memcg=/%2$s,task_memcg=/%3$s,task=dd,pid=77,uid=0
+                3,13,%1$d,-;Memory cgroup out of memory: Killed process 77 (dd) total-vm:300000kB, anon-rss:260000kB, file-rss:0kB, shmem-rss:0kB, UID:0 pgtables:64kB oom_score_adj:999
+                """.formatted(node.clock.nanos() / 1_000, podPath(pod.number), path);
+        if (Files.exists(node.kmsg)) {
+            Files.writeString(node.kmsg, report, StandardOpenOption.APPEND);
+        }
     }
 
     /** The kernel counts no event of a limit if the whole node has no memory. */

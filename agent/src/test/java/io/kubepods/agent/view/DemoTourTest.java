@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The four pods with which the demo begins, at its first scrape. */
+/** The pods that the README names, at its first scrape. */
 class DemoTourTest {
     private static NodeSampler demo;
 
@@ -130,6 +130,22 @@ class DemoTourTest {
         assertEquals(
                 Set.of(value),
                 PlacesOfValue.onPage(PodSearch.explain(Diagnosed.of(demo), name), name, gauge.label("setting")));
+    }
+
+    @Test
+    void onlyTheHighestShareShowsTheSpikesOfExports() throws IOException {
+        double limit = ofExports("kubepods_container_memory_limit_bytes");
+        assertEquals(0.25, ofExports("kubepods_container_memory_working_set_bytes") / limit, 0.01);
+        assertEquals(0.88, ofExports("kubepods_container_memory_unreclaimable_max_ratio"), 0.01);
+        assertEquals(List.of(), PodSearch.explain(Diagnosed.of(demo), "exports").problems());
+    }
+
+    private static double ofExports(String metric) throws IOException {
+        return scrape(metric).stream()
+                .filter(each -> each.label("container").equals("exports"))
+                .findFirst()
+                .orElseThrow()
+                .value();
     }
 
     private static List<Sample> scrape(String metric) throws IOException {

@@ -6,7 +6,6 @@ import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupSample;
-import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.growth.Forecast.Limit;
@@ -123,8 +122,7 @@ public final class Forecaster {
         }
         CgroupSample sample = cgroup.sample();
         long limit = sample.single(CgroupFile.MEMORY_MAX);
-        long cache = Math.max(0, sample.memoryStat(MemoryStat.ACTIVE_FILE))
-                + Math.max(0, sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
+        long cache = sample.reclaimableOfWorkingSet();
         return Value.isNumber(limit) && sample.workingSet() >= 0 ? limit - sample.workingSet() + cache : Value.MAX;
     }
 

@@ -117,6 +117,29 @@ class AllocationTest {
         assertEquals(0, least(0, TICKS, second), "bytes in " + TICKS + " seconds");
     }
 
+    @Test
+    void aTickInWhichAllContainersHitTheirLimitsAllocatesNothing() {
+        byte[] text = "oom_kill 0\nmax 000000000\n".getBytes(StandardCharsets.US_ASCII);
+        long[] hits = {0};
+        long[] readsOfStat = {0};
+        NodeSampler sampler = sampler(real -> (file, offset, into) -> {
+            readsOfStat[0] += file.name().equals("memory.stat") ? 1 : 0;
+            if (!file.name().equals("memory.events")) {
+                return real.read(file, offset, into);
+            }
+            put(hits[0], text, text.length - 1);
+            System.arraycopy(text, 0, into, 0, text.length);
+            return text.length;
+        });
+        Runnable tick = () -> {
+            hits[0]++;
+            sampler.tick();
+        };
+        allocated(TICKS, tick);
+        assertTrue(readsOfStat[0] >= TICKS * 2 * PODS, "each tick reads memory.stat");
+        assertEquals(0, least(0, TICKS, tick), "bytes in " + TICKS + " ticks");
+    }
+
     /** All of them are throttled in every tick. */
     @Test
     @Tag("stress")

@@ -64,6 +64,7 @@ public final class TerminationLog {
     private final Gaps gapsOfKills = new Gaps();
     private Instant inheritedUntil = UNKNOWN_TIME;
     private long lastId;
+    private long lastRestoredId;
     private long generation;
     private boolean isUnsaved;
 
@@ -111,6 +112,11 @@ public final class TerminationLog {
 
     private boolean isDetailed(Termination end) {
         return !olderKills.contains(end.id());
+    }
+
+    /** True if this agent has made the record, and not an earlier one. */
+    boolean isNew(Termination end) {
+        return isDetailed(end) && Objects.requireNonNull(end.id()) > lastRestoredId;
     }
 
     /** The records of the kills that the OOM ledger has counted, the newest first. */
@@ -365,6 +371,7 @@ public final class TerminationLog {
                 .reduce(0L, Math::max);
         state.records.forEach(end -> records.add(new Kept<>(withId(end), now)));
         older.stream().filter(Termination::isCountedKill).forEach(end -> addOlderKill(end, now));
+        lastRestoredId = lastId;
         trimRecords();
         counts.restore(state.counts, now);
         generation++;

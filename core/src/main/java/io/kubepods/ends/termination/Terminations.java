@@ -9,6 +9,7 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.readers.MemoryReader;
 import io.kubepods.model.kubelet.PodSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,15 @@ public final class Terminations {
     /** Returns the settled terminations that were not returned before. */
     public List<Termination> drainUnreported() {
         return recorder.drainUnreported(Termination::isSettled);
+    }
+
+    /** The OOM kills of this last time. A kill from the time without an agent counts from this agent's start, or no scrape might see it. */
+    public List<Termination> recentKills(Duration length) {
+        Instant since = clock.now().minus(length);
+        boolean hasJustStarted = !clock.wasRunning(since);
+        return log.kills().stream()
+                .filter(end -> end.onCurrentClock().time().isAfter(since) || (hasJustStarted && log.isNew(end)))
+                .toList();
     }
 
     /** The number of terminations that {@link #drainUnreported} has left out, because too many came in one tick. */

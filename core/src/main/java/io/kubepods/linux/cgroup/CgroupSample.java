@@ -28,6 +28,11 @@ public final class CgroupSample {
         return usage == Value.ABSENT || inactiveFile == Value.ABSENT ? Value.ABSENT : Math.max(0, usage - inactiveFile);
     }
 
+    /** The part of the working set that the kernel can free, in bytes: active page cache and reclaimable slab. */
+    public long reclaimableOfWorkingSet() {
+        return statOrZero(MemoryStat.ACTIVE_FILE) + statOrZero(MemoryStat.SLAB_RECLAIMABLE);
+    }
+
     /** The value of a file that has only one, such as memory.current. */
     public long single(CgroupFile file) {
         return ((SingleValue) value(file)).get();

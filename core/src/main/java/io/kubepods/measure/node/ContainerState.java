@@ -40,7 +40,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     private final String id;
     private final ContainerCpu cpu;
     private final ContainerThrottling throttling = new ContainerThrottling(this);
-    private final WorkingSetPeak workingSetPeak = new WorkingSetPeak();
+    private final MemoryPeak memoryPeak = new MemoryPeak(this);
     private final MinorFaults minorFaults = new MinorFaults();
     private final RuntimeState runtime = new RuntimeState();
     private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
@@ -227,8 +227,22 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
         return above != null && !Double.isNaN(above.leastCpuLimit());
     }
 
-    public WorkingSetPeak workingSetPeak() {
-        return workingSetPeak;
+    public MemoryPeak memoryPeak() {
+        return memoryPeak;
+    }
+
+    /** The lower of its own memory limit and its pod's, in bytes. */
+    long effectiveMemoryLimit() {
+        long own = limit(CgroupFile.MEMORY_MAX);
+        Cgroup ofPod = pod.cgroup();
+        long above = ofPod == null ? Value.ABSENT : ofPod.sample().single(CgroupFile.MEMORY_MAX);
+        return above == Value.ABSENT ? own : Math.min(own, above);
+    }
+
+    /** A number that rises whenever it reaches memory.max or memory.high. Its own file does not count the hits of its pod's limit. */
+    public long limitHits() {
+        Cgroup ofPod = pod.cgroup();
+        return cgroup.sample().limitHits() + (ofPod == null ? 0 : ofPod.sample().limitHits());
     }
 
     public long minorFaults() {

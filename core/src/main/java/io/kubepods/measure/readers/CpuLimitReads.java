@@ -2,6 +2,7 @@ package io.kubepods.measure.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.measure.throttling.ThrottleWindow;
 
 /** The rules for reading the CPU limit of a pod or container, if inotify has reported no write. */
@@ -18,6 +19,12 @@ final class CpuLimitReads {
     private static final int TICKS_BETWEEN_UNWATCHED = 16;
 
     private CpuLimitReads() {}
+
+    /** False only if the cgroup is known to have no limit, and inotify would report a new one. */
+    static boolean mayHaveLimit(Cgroup cgroup) {
+        CgroupSample sample = cgroup.sample();
+        return sample.cpuMax().hasQuota() || !sample.isKnown(CgroupFile.CPU_MAX) || !cgroup.isWatched();
+    }
 
     /**
      * True if the limit must be read in this tick.

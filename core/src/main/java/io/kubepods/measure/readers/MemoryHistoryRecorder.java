@@ -100,8 +100,7 @@ final class MemoryHistoryRecorder {
     void add(CgroupSample sample, long now) {
         statTime = now;
         statUsage = sample.single(CgroupFile.MEMORY_CURRENT);
-        otherCache = Math.max(0, sample.memoryStat(MemoryStat.ACTIVE_FILE))
-                + Math.max(0, sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE));
+        otherCache = sample.reclaimableOfWorkingSet();
         if (container != null && container.limits() != null) {
             container.limits().addMemory(sample, now);
         }

@@ -55,10 +55,7 @@ final class MemoryNeeds {
         boolean hasSwapPeak = reader.maySwap(cgroup) && reader.readInto(own, cgroup, SWAP_PEAK, now);
         long swapPeak = hasSwapPeak ? own.single(CgroupFile.MEMORY_SWAP_PEAK) : 0;
         long written = sample.coldCache() > MemoryObserver.FEW_BYTES ? written(container, now) : 0;
-        Cgroup pod = container.pod().cgroup();
-        long limitHits =
-                cgroup.sample().limitHits() + (pod == null ? 0 : pod.sample().limitHits());
-        use.update(sample, pageSize, swapPeak, written, limitHits);
+        use.update(sample, pageSize, swapPeak, written, container.limitHits());
         container.observer().memory().sample(now, use, cgroup.isSeenFromBirth());
     }
 

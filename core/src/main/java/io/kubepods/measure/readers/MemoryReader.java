@@ -32,7 +32,7 @@ public final class MemoryReader {
     private static final long SLOW_TICK_NANOS = 3 * SECOND;
 
     /** If more cgroups change at once, the others get a value every ten seconds only. */
-    static final int STATS_PER_SECOND = 64;
+    private static final int STATS_PER_SECOND = 64;
 
     /** Containers whose files for recommendations are read in one tick. */
     private static final int NEEDS_PER_TICK = 4;

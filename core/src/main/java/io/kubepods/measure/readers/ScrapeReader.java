@@ -148,10 +148,7 @@ public final class ScrapeReader {
         CgroupSample sample = container.cgroup().sample();
         container.throttling().update();
         if (!container.isReplaced()) {
-            container
-                    .workingSetPeak()
-                    .addStat(
-                            now, sample.single(CgroupFile.MEMORY_CURRENT), sample.memoryStat(MemoryStat.INACTIVE_FILE));
+            container.memoryPeak().addStat(now, sample.single(CgroupFile.MEMORY_CURRENT), sample);
         }
     }
 

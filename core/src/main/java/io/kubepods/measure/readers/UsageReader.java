@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main loop of a tick. For each pod it reads cpu.stat, and then cpu.stat and memory.current of each container. It passes the numbers on to
- * {@code PodCpu}, {@code ContainerCpu} and {@code WorkingSetPeak}.
+ * The main loop of a tick. For each pod it reads cpu.stat if the pod may have a CPU limit, and then cpu.stat and memory.current of each
+ * container. It passes the numbers on to {@code PodCpu}, {@code ContainerCpu} and {@code MemoryPeak}.
  */
 final class UsageReader {
     private static final CgroupFile[] STAT = {CgroupFile.CPU_STAT};
@@ -23,7 +23,7 @@ final class UsageReader {
     private final NodeModel model;
     private final CgroupReader reader;
     private final HostReader host;
-    private final WorkingSetReader workingSets;
+    private final MemoryPeakReader memoryPeaks;
 
     private long previousTick;
     private long throttledMicros;
@@ -32,7 +32,7 @@ final class UsageReader {
         this.model = model;
         this.reader = reader;
         this.host = host;
-        workingSets = new WorkingSetReader(reader);
+        memoryPeaks = new MemoryPeakReader(reader);
     }
 
     void tick(long now) {
@@ -50,7 +50,7 @@ final class UsageReader {
         for (int i = 0; i < containers.size(); i++) {
             if (!isKnownSandbox(containers.get(i))) {
                 readCpu(containers.get(i), now);
-                workingSets.read(containers.get(i), now);
+                memoryPeaks.read(containers.get(i), now);
             }
         }
         boolean sharesPodLimit = pod.isCpuLimitShared(); // needs the limits of all containers
@@ -66,7 +66,9 @@ final class UsageReader {
         if (cgroup == null) {
             return;
         }
-        reader.read(cgroup, STAT, now);
+        if (CpuLimitReads.mayHaveLimit(cgroup)) {
+            reader.read(cgroup, STAT, now);
+        }
         long periods = cgroup.sample().cpuStat(CpuStat.NR_PERIODS);
         if (CpuLimitReads.isDue(cgroup, pod.throttleWindow(), periods, pod.cpu().ticks())) {
             reader.readAnew(cgroup, CpuLimitReads.FILES, now);

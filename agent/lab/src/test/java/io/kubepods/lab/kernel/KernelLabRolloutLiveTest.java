@@ -120,7 +120,7 @@ class KernelLabRolloutLiveTest {
     void noContainerIsLeft() {
         List<String> left = SCRAPES.get(SCRAPES.size() - 1).keySet().stream()
                 .filter(name -> name.matches("kubepods_(container|pod)_.*")
-                        && !name.matches(".*_(oom_|recommend|problem|working_set_max).*"))
+                        && !name.matches(".*_(oom_|recommend|problem|working_set_max|unreclaimable_max).*"))
                 .toList();
         assertEquals(List.of(), left);
     }

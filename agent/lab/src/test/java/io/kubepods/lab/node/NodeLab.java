@@ -99,13 +99,13 @@ final class NodeLab {
                 .valueStream();
     }
 
-    /** Writes the README's query for OOM kills to the file query in {@link #share}. */
-    void shareOomQuery() throws IOException {
+    /** Writes the README's first query with this text to a file in {@link #share}. */
+    void shareQuery(String text, String file) throws IOException {
         String query = Files.readAllLines(Repository.path("README.md")).stream()
-                .filter(line -> line.contains("increase(kubepods_ooms_total"))
+                .filter(line -> line.contains(text))
                 .findFirst()
                 .orElseThrow();
-        Files.writeString(share.resolve("query"), query);
+        Files.writeString(share.resolve(file), query);
     }
 
     String text(String file) throws IOException {

@@ -25,7 +25,7 @@ class OomCounterLiveTest {
     static void run() throws IOException, InterruptedException {
         lab = new NodeLab("counter");
         lab.shareInstallCommands(Repository.path("README.md"), "readme.sh");
-        lab.shareOomQuery();
+        lab.shareQuery("increase(kubepods_ooms_total", "query");
         lab.runCluster();
     }
 

@@ -8,6 +8,7 @@ import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.history.RecentPeak;
 import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.MemoryPeak;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.model.FairShare;
 import io.kubepods.model.kubelet.Pod;
@@ -19,10 +20,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The highest working set of each container name. It is the highest of three values: that of the running container, those of its instances
+ * The peaks of memory of each container name. Each is the highest of three values: that of the running container, those of its instances
  * that have just ended, and the limit at which it was just OOM-killed. A sudden kill often comes between two ticks.
  */
-public final class WorkingSetPeaks {
+public final class MemoryPeaks {
     private static final int MAX_ENDED = 1_000;
 
     private final NodeModel model;
@@ -37,10 +38,11 @@ public final class WorkingSetPeaks {
 
     public record Name(String namespace, String pod, String container) {}
 
-    /** One series. Its value is valid until the next {@link #update}. */
+    /** The values of one container name. They are valid until the next {@link #update}. */
     public static final class Peak {
         private final Name name;
-        private long bytes = Value.ABSENT;
+        private long workingSet = Value.ABSENT;
+        private double unreclaimableShare = Double.NaN;
 
         private Peak(Name name) {
             this.name = name;
@@ -50,15 +52,35 @@ public final class WorkingSetPeaks {
             return name;
         }
 
-        public long bytes() {
-            return bytes;
+        public long workingSet() {
+            return workingSet;
+        }
+
+        public double unreclaimableShare() {
+            return unreclaimableShare;
+        }
+
+        private void add(long bytes, double share) {
+            workingSet = Math.max(workingSet, bytes);
+            if (Double.isNaN(unreclaimableShare) || share > unreclaimableShare) {
+                unreclaimableShare = share;
+            }
+        }
+
+        private void clear() {
+            workingSet = Value.ABSENT;
+            unreclaimableShare = Double.NaN;
+        }
+
+        private boolean isEmpty() {
+            return workingSet == Value.ABSENT && Double.isNaN(unreclaimableShare);
         }
     }
 
     /** @param hasName false if the API had not named the container before its end, as in a short Job */
-    private record Ended(Name name, boolean hasName, String podUid, String id, RecentPeak peak) {}
+    private record Ended(Name name, boolean hasName, String podUid, String id, MemoryPeak peak) {}
 
-    WorkingSetPeaks(NodeModel model, Terminations terminations, PodSource pods) {
+    MemoryPeaks(NodeModel model, Terminations terminations, PodSource pods) {
         this.model = model;
         this.terminations = terminations;
         this.pods = pods;
@@ -69,7 +91,6 @@ public final class WorkingSetPeaks {
         ContainerState container = model.containerOf(cgroup);
         if (container != null && counts(container)) {
             forgetOld(now);
-            RecentPeak peak = container.workingSetPeak().recent();
             ended.add(
                     0,
                     new Ended(
@@ -77,13 +98,13 @@ public final class WorkingSetPeaks {
                             container.isNamed(),
                             container.pod().uid(),
                             container.id(),
-                            peak));
+                            container.memoryPeak()));
             FairShare.<Ended>byNamespace(each -> each.name.namespace).trim(ended, MAX_ENDED);
         }
     }
 
     private void forgetOld(long now) {
-        while (!ended.isEmpty() && ended.get(ended.size() - 1).peak.highest(now) == Value.ABSENT) {
+        while (!ended.isEmpty() && ended.get(ended.size() - 1).peak.highestWorkingSet(now) == Value.ABSENT) {
             ended.remove(ended.size() - 1);
         }
     }
@@ -91,16 +112,16 @@ public final class WorkingSetPeaks {
     /** Returns all series. The list stays the same object until a series comes or goes. */
     List<Peak> update(long now) {
         forgetOld(now);
-        exported.forEach(peak -> peak.bytes = Value.ABSENT);
+        exported.forEach(Peak::clear);
         for (ContainerState container : model.containers()) {
             if (counts(container)) {
-                add(nameOf(container), container.workingSetPeak().recent().highest(now));
+                add(nameOf(container), container.memoryPeak(), now);
             }
         }
         ended.forEach(each -> addEnded(each, now));
-        terminations.log().kills().forEach(this::addKill);
+        terminations.recentKills(RecentPeak.LENGTH).forEach(this::addKill);
 
-        boolean hasLostSeries = byName.values().removeIf(peak -> peak.bytes == Value.ABSENT);
+        boolean hasLostSeries = byName.values().removeIf(Peak::isEmpty);
         boolean hasNewSeries = byName.size() > exported.size();
         if (hasLostSeries || hasNewSeries) {
             exported = List.copyOf(byName.values());
@@ -110,30 +131,36 @@ public final class WorkingSetPeaks {
 
     private void addEnded(Ended container, long now) {
         if (container.hasName) {
-            add(container.name, container.peak.highest(now));
+            add(container.name, container.peak, now);
             return;
         }
         Pod pod = pods.find(container.podUid);
         String name = pod == null ? null : pod.nameOf(container.id);
         if (pod != null && name != null) {
-            add(new Name(pod.namespace(), pod.name(), name), container.peak.highest(now));
+            add(new Name(pod.namespace(), pod.name(), name), container.peak, now);
         }
     }
 
     private void addKill(Termination end) {
         OomIncident oom = Objects.requireNonNull(end.oom());
-        boolean isAtOwnLimit = oom.cause() == OomCause.CONTAINER_LIMIT && Value.isNumber(oom.limitBytes());
-        boolean isRecent = end.onCurrentClock().time().plus(RecentPeak.LENGTH).isAfter(terminations.now());
-        if (isAtOwnLimit && isRecent && !end.containerName().isEmpty()) {
-            add(new Name(end.namespace(), end.pod(), end.containerName()), oom.limitBytes());
+        boolean isAtOwnLimit = oom.cause() == OomCause.CONTAINER_LIMIT;
+        if ((isAtOwnLimit || oom.cause() == OomCause.POD_LIMIT)
+                && !end.containerName().isEmpty()) {
+            // A container has used an unknown part of its pod's limit.
+            long bytes = isAtOwnLimit && Value.isNumber(oom.limitBytes()) ? oom.limitBytes() : Value.ABSENT;
+            peakOf(new Name(end.namespace(), end.pod(), end.containerName())).add(bytes, 1);
         }
     }
 
-    private void add(Name name, long bytes) {
+    private void add(Name name, MemoryPeak ofInstance, long now) {
+        long bytes = ofInstance.highestWorkingSet(now);
         if (bytes != Value.ABSENT) {
-            Peak peak = byName.computeIfAbsent(name, Peak::new);
-            peak.bytes = Math.max(peak.bytes, bytes);
+            peakOf(name).add(bytes, ofInstance.highestUnreclaimableShare(now));
         }
+    }
+
+    private Peak peakOf(Name name) {
+        return byName.computeIfAbsent(name, Peak::new);
     }
 
     /** A replaced instance gets no new values, but its last ones still count. */

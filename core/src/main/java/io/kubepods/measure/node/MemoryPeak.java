@@ -1,0 +1,89 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.history.RecentPeak;
+
+/**
+ * Finds the highest working set of one container, and the highest share of its limit that the kernel cannot free. Each tick adds the usage.
+ *
+ * <p>Both values also need memory.stat, which costs twenty times as much as memory.current. So that file is needed only after the usage has grown,
+ * or has hit a limit. Until then the growth does not count, because it may be page cache.
+ */
+public final class MemoryPeak {
+    private static final long MIN_GROWTH_BYTES = 1 << 20;
+    private static final double MILLION = 1_000_000;
+
+    private final ContainerState container;
+    private final RecentPeak workingSets = new RecentPeak();
+
+    /** In millionths of the limit. */
+    private final RecentPeak unreclaimableShares = new RecentPeak();
+
+    // From the last read of memory.stat.
+    private long inactiveFile = Value.ABSENT;
+    private long reclaimableOfWorkingSet;
+    private long limitHits;
+
+    /** The lowest memory.current since that read. */
+    private long lowestUsage;
+
+    MemoryPeak(ContainerState container) {
+        this.container = container;
+    }
+
+    /**
+     * True if the working set may have grown by more than 2 % since the last read of memory.stat. If page cache fills the limit, the usage cannot
+     * grow. Only the hits of that limit show a spike then.
+     */
+    public boolean needsStat(long usage) {
+        return inactiveFile == Value.ABSENT
+                || container.limitHits() != limitHits
+                || usage - lowestUsage > Math.max(MIN_GROWTH_BYTES, workingSet() / 50);
+    }
+
+    /** Adds memory.current and the sample's memory.stat. Does nothing if one of them has no value. */
+    public void addStat(long now, long usage, CgroupSample sample) {
+        if (sample.workingSet(usage) != Value.ABSENT) {
+            inactiveFile = sample.memoryStat(MemoryStat.INACTIVE_FILE);
+            reclaimableOfWorkingSet = sample.reclaimableOfWorkingSet();
+            limitHits = container.limitHits();
+            lowestUsage = usage;
+            addUsage(now, usage);
+        }
+    }
+
+    /** Adds memory.current alone. */
+    public void addUsage(long now, long usage) {
+        if (inactiveFile == Value.ABSENT) {
+            return;
+        }
+        lowestUsage = Math.min(lowestUsage, usage);
+        workingSets.add(now, workingSet());
+
+        long unreclaimable = Math.max(0, workingSet() - reclaimableOfWorkingSet);
+        double share = LimitUse.share(unreclaimable, container.effectiveMemoryLimit());
+        if (!Double.isNaN(share)) {
+            // The usage can exceed a limit for a moment, such as one that was just lowered.
+            unreclaimableShares.add(now, (long) (Math.min(share, 1) * MILLION));
+        }
+    }
+
+    /** Leaves out the growth since the last read of memory.stat. */
+    private long workingSet() {
+        return Math.max(0, lowestUsage - inactiveFile);
+    }
+
+    /** In bytes; {@link Value#ABSENT} if no value is recent. */
+    public long highestWorkingSet(long now) {
+        return workingSets.highest(now);
+    }
+
+    /** From 0 to 1; NaN if no value is recent, or without a limit. */
+    public double highestUnreclaimableShare(long now) {
+        long millionths = unreclaimableShares.highest(now);
+        return millionths == Value.ABSENT ? Double.NaN : millionths / MILLION;
+    }
+}

@@ -1,0 +1,45 @@
+package io.kubepods.measure.readers;
+
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.MemoryPeak;
+
+/**
+ * Reads a container's memory in each tick, for its {@link MemoryPeak}. These reads feed nothing else: in the history of memory, short spikes
+ * would raise the recommended requests. They have no budget, because the same containers would lose their spikes each time.
+ */
+final class MemoryPeakReader {
+    private static final CgroupFile[] USAGE = {CgroupFile.MEMORY_CURRENT};
+    private static final CgroupFile[] STAT_AND_USAGE = {CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_CURRENT};
+    private static final CgroupFile[] LIMIT = {CgroupFile.MEMORY_MAX};
+
+    private final CgroupReader reader;
+    private final CgroupSample sample = new CgroupSample();
+
+    MemoryPeakReader(CgroupReader reader) {
+        this.reader = reader;
+    }
+
+    /** Call after memory.events of the container and its pod were read. */
+    void read(ContainerState container, long now) {
+        if (container.isSandbox()
+                || container.isReplaced()
+                || !reader.readInto(sample, container.cgroup(), USAGE, now)) {
+            return;
+        }
+        MemoryPeak peak = container.memoryPeak();
+        long usage = sample.single(CgroupFile.MEMORY_CURRENT);
+        if (peak.needsStat(usage) && reader.readInto(sample, container.cgroup(), STAT_AND_USAGE, now)) {
+            // Without inotify, nothing reports a resize. With it, these two lines read nothing.
+            reader.read(container.pod().cgroups(), LIMIT, now);
+            reader.read(container, LIMIT, now);
+            // If a file is written or deleted between two reads, its cache is in only one of them. The lower usage
+            // shows no false peak.
+            peak.addStat(now, Math.min(usage, sample.single(CgroupFile.MEMORY_CURRENT)), sample);
+        } else {
+            peak.addUsage(now, usage);
+        }
+    }
+}
