@@ -54,13 +54,14 @@ class NodeSamplerTest extends NodeScenario {
         node.ticks(5);
         Map<String, Long> times =
                 node.reads.stream().collect(Collectors.groupingBy(read -> read, Collectors.counting()));
+        if (Boolean.getBoolean("kubepods.unwatched")) { // only periods would then show a new limit of the pod
+            assertEquals(5L, times.remove("cgroup/" + podPath(1) + "/cpu.stat"));
+        }
         assertEquals(
                 Map.of(
                         "cgroup/cpu.pressure",
                         5L,
                         "cgroup/kubepods.slice/memory.events",
-                        5L,
-                        "cgroup/" + podPath(1) + "/cpu.stat",
                         5L,
                         "cgroup/" + CONTAINER + "/cpu.stat",
                         5L,

@@ -40,7 +40,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     private final String id;
     private final ContainerCpu cpu;
     private final ContainerThrottling throttling = new ContainerThrottling(this);
-    private final MemoryPeak memoryPeak = new MemoryPeak(this);
+    private final MemoryPeak memoryPeak = new MemoryPeak();
     private final MinorFaults minorFaults = new MinorFaults();
     private final RuntimeState runtime = new RuntimeState();
     private final Audit audit = new Audit(Auditor.CONFIRMED_AFTER_NANOS);
@@ -232,7 +232,7 @@ public final class ContainerState extends ContainerCgroups implements AuditedCon
     }
 
     /** The lower of its own memory limit and its pod's, in bytes. */
-    long effectiveMemoryLimit() {
+    public long effectiveMemoryLimit() {
         long own = limit(CgroupFile.MEMORY_MAX);
         Cgroup ofPod = pod.cgroup();
         long above = ofPod == null ? Value.ABSENT : ofPod.sample().single(CgroupFile.MEMORY_MAX);

@@ -16,7 +16,6 @@ public final class MemoryPeak {
     private static final long MIN_GROWTH_BYTES = 1 << 20;
     private static final double MILLION = 1_000_000;
 
-    private final ContainerState container;
     private final RecentPeak workingSets = new RecentPeak();
 
     /** In millionths of the limit. */
@@ -30,33 +29,29 @@ public final class MemoryPeak {
     /** The lowest memory.current since that read. */
     private long lowestUsage;
 
-    MemoryPeak(ContainerState container) {
-        this.container = container;
-    }
-
     /**
      * True if the working set may have grown by more than 2 % since the last read of memory.stat. If page cache fills the limit, the usage cannot
      * grow. Only the hits of that limit show a spike then.
      */
-    public boolean needsStat(long usage) {
+    public boolean needsStat(long usage, long hits) {
         return inactiveFile == Value.ABSENT
-                || container.limitHits() != limitHits
+                || hits != limitHits
                 || usage - lowestUsage > Math.max(MIN_GROWTH_BYTES, workingSet() / 50);
     }
 
     /** Adds memory.current and the sample's memory.stat. Does nothing if one of them has no value. */
-    public void addStat(long now, long usage, CgroupSample sample) {
+    public void addStat(long now, long usage, long limit, CgroupSample sample, long hits) {
         if (sample.workingSet(usage) != Value.ABSENT) {
             inactiveFile = sample.memoryStat(MemoryStat.INACTIVE_FILE);
             reclaimableOfWorkingSet = sample.reclaimableOfWorkingSet();
-            limitHits = container.limitHits();
+            limitHits = hits;
             lowestUsage = usage;
-            addUsage(now, usage);
+            addUsage(now, usage, limit);
         }
     }
 
     /** Adds memory.current alone. */
-    public void addUsage(long now, long usage) {
+    public void addUsage(long now, long usage, long limit) {
         if (inactiveFile == Value.ABSENT) {
             return;
         }
@@ -64,7 +59,7 @@ public final class MemoryPeak {
         workingSets.add(now, workingSet());
 
         long unreclaimable = Math.max(0, workingSet() - reclaimableOfWorkingSet);
-        double share = LimitUse.share(unreclaimable, container.effectiveMemoryLimit());
+        double share = LimitUse.share(unreclaimable, limit);
         if (!Double.isNaN(share)) {
             // The usage can exceed a limit for a moment, such as one that was just lowered.
             unreclaimableShares.add(now, (long) (Math.min(share, 1) * MILLION));

@@ -31,15 +31,17 @@ final class MemoryPeakReader {
         }
         MemoryPeak peak = container.memoryPeak();
         long usage = sample.single(CgroupFile.MEMORY_CURRENT);
-        if (peak.needsStat(usage) && reader.readInto(sample, container.cgroup(), STAT_AND_USAGE, now)) {
+        long hits = container.limitHits();
+        if (peak.needsStat(usage, hits) && reader.readInto(sample, container.cgroup(), STAT_AND_USAGE, now)) {
             // Without inotify, nothing reports a resize. With it, these two lines read nothing.
             reader.read(container.pod().cgroups(), LIMIT, now);
             reader.read(container, LIMIT, now);
             // If a file is written or deleted between two reads, its cache is in only one of them. The lower usage
             // shows no false peak.
-            peak.addStat(now, Math.min(usage, sample.single(CgroupFile.MEMORY_CURRENT)), sample);
+            long lowerUsage = Math.min(usage, sample.single(CgroupFile.MEMORY_CURRENT));
+            peak.addStat(now, lowerUsage, container.effectiveMemoryLimit(), sample, hits);
         } else {
-            peak.addUsage(now, usage);
+            peak.addUsage(now, usage, container.effectiveMemoryLimit());
         }
     }
 }

@@ -148,7 +148,8 @@ public final class ScrapeReader {
         CgroupSample sample = container.cgroup().sample();
         container.throttling().update();
         if (!container.isReplaced()) {
-            container.memoryPeak().addStat(now, sample.single(CgroupFile.MEMORY_CURRENT), sample);
+            long usage = sample.single(CgroupFile.MEMORY_CURRENT);
+            container.memoryPeak().addStat(now, usage, container.effectiveMemoryLimit(), sample, container.limitHits());
         }
     }
 
