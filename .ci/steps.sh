@@ -69,7 +69,7 @@ mvnw() { ./mvnw --batch-mode --no-transfer-progress "$@"; }
 # Copies the repository without its build results, and changes to the copy.
 copy_repository() { # DIRECTORY
   mkdir -p "$1"
-  tar --exclude=target -c . | tar -x -C "$1"
+  tar --exclude=target -c . | tar -x --no-same-owner -C "$1" # git refuses another user's repository, and the tests' seed comes from git
   cd "$1"
 }
 

@@ -25,10 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An API server or a proxy that stalls, ends responses too soon, or sends the wrong ones. */
-@EnabledForJreRange(
-        max = JRE.JAVA_24,
-        disabledReason = "on a JDK 25 the test's own HTTPS server does not answer the clients of the next two servers"
-                + " after a stalled response; the reason is not known")
 class ApiServerFaultsTest extends WatcherScenario {
     private static final String BOOKMARK =
             "{\"type\":\"BOOKMARK\",\"object\":{\"kind\":\"Pod\",\"apiVersion\":\"v1\",\"metadata\":{\"resourceVersion\":\"1000\"}}}\n";
@@ -327,7 +323,7 @@ class ApiServerFaultsTest extends WatcherScenario {
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
-        });
+        }, task -> new Thread(task).start()); // on two CPUs, the HTTP client of JDK 25 needs the common pool's only thread
         Wait.until("the node is asked for", () -> server.requestCount(RequestKind.NODE) == 1 && watcher.isSynced());
         server.respondWith(RequestKind.NODE, null);
         assertTrue(names.get());
