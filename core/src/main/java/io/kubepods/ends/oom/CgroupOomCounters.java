@@ -72,10 +72,13 @@ final class CgroupOomCounters {
     /** Ticks since the cgroup was found. */
     private int age;
 
-    /** The age at the last read of memory.events that had a value; 0 before the first. */
-    private int readAtAge;
+    /** The number of the current tick, which is the same in all cgroups. */
+    private long tick;
 
-    private int removedAtAge;
+    /** The last tick in which memory.events had a value. */
+    private long lastReadTick = Long.MIN_VALUE;
+
+    private int ticksSinceRemoval;
     private int ticksWaiting;
     private boolean hasWaitedTooLong;
 
@@ -104,16 +107,18 @@ final class CgroupOomCounters {
     }
 
     /** Starts a tick with the values of memory.events that it has read. The children must be updated already. */
-    void update() {
+    void update(long tickNumber) {
+        tick = tickNumber;
         age++;
         boolean wasRead = !isRemoved() && OomEvent.KILL.valueIn(cgroup) != Value.ABSENT;
         if (wasRead) {
-            readAtAge = age;
+            lastReadTick = tick;
             followReset();
         }
         updateKills(wasRead);
         updateCauses(wasRead);
         if (isRemoved()) {
+            ticksSinceRemoval++;
             catchUpWithChildren();
         }
         if (kills.wasEverRead()) {
@@ -161,8 +166,7 @@ final class CgroupOomCounters {
 
     /** A pod's new kills are assigned in the next tick. So a container that was just removed must stay until then. */
     private boolean mayOwnNewKillsOf(CgroupOomCounters above) {
-        boolean isFirstTickAfterRemoval = age == removedAtAge + 1;
-        return isFirstTickAfterRemoval && above.isPod() && above.kills.isRising();
+        return ticksSinceRemoval == 1 && above.isPod() && above.kills.isRising();
     }
 
     /**
@@ -223,13 +227,16 @@ final class CgroupOomCounters {
 
     /** True if this cgroup was still read after the parent's last kill. Its own counter then has all its part of the parent's kills. */
     boolean hasOutlivedKillsOf(CgroupOomCounters above) {
-        return readAtAge > 0 && age - readAtAge <= above.kills.ticksSinceRise();
+        return lastReadTick >= above.lastKillTick();
+    }
+
+    private long lastKillTick() {
+        return tick - kills.ticksSinceRise();
     }
 
     void markRemoved() {
         limits.takeLastRead(); // they may have been read after the last tick
         state = State.REMOVED;
-        removedAtAge = age;
     }
 
     /** Leaves the tree. The parent remembers the events, so that they do not become unexplained again. */

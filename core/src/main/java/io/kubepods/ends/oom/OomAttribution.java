@@ -49,16 +49,16 @@ final class OomAttribution {
             forgetOomsWithoutKill(parent);
             return;
         }
-        UnexplainedEvents left = new UnexplainedEvents(parent);
+        UnexplainedEvents unexplained = new UnexplainedEvents(parent);
         if (parent.pod != null) {
-            assignToLoggedContainers(parent, parent.pod, left);
+            assignToLoggedContainers(parent, parent.pod, unexplained);
         } else {
-            assignToLoggedPods(parent, left);
+            assignToLoggedPods(parent, unexplained);
         }
-        CgroupOomCounters partlyRead = completePartlyReadChildren(parent, left);
-        if (left.kills() > 0 || left.groupKills() > 0) {
+        CgroupOomCounters partlyRead = completePartlyReadChildren(parent, unexplained);
+        if (unexplained.kills() > 0 || unexplained.groupKills() > 0) {
             boolean mayHaveUnseenChild = downtime != null && downtime.mayHideChildOf(parent);
-            left.giveAllTo(childForTheRest(parent, left, partlyRead, mayHaveUnseenChild));
+            unexplained.assignAllTo(childForTheRest(parent, unexplained, partlyRead, mayHaveUnseenChild));
         }
     }
 
@@ -74,17 +74,17 @@ final class OomAttribution {
      */
     private CgroupOomCounters childForTheRest(
             CgroupOomCounters parent,
-            UnexplainedEvents left,
+            UnexplainedEvents unexplained,
             @Nullable CgroupOomCounters partlyRead,
             boolean mayHaveUnseenChild) {
-        boolean isAnotherOom = left.groupKills() > 0 || (mayHaveUnseenChild && left.ooms() > 0);
+        boolean isAnotherOom = unexplained.groupKills() > 0 || (mayHaveUnseenChild && unexplained.ooms() > 0);
         if (partlyRead != null && !isAnotherOom) {
             return partlyRead;
         }
         if (mayHaveUnseenChild) {
             return cgroups.addNeverRead(parent, UNKNOWN_NAME);
         }
-        CgroupOomCounters only = onlyRemovedChild(parent, left);
+        CgroupOomCounters only = onlyRemovedChild(parent, unexplained);
         return only != null ? only : addUnknownChild(parent);
     }
 
@@ -96,7 +96,7 @@ final class OomAttribution {
     }
 
     /** Returns null unless all suspects are instances of one container, or there is just one suspect. */
-    private @Nullable CgroupOomCounters onlyRemovedChild(CgroupOomCounters parent, UnexplainedEvents left) {
+    private @Nullable CgroupOomCounters onlyRemovedChild(CgroupOomCounters parent, UnexplainedEvents unexplained) {
         List<CgroupOomCounters> suspects = parent.children().stream()
                 .filter(child -> child.isRemoved() && !child.hasOutlivedKillsOf(parent))
                 .filter(child -> !child.owner.isSandbox() && !hasGroupKillInLog(child))
@@ -110,8 +110,8 @@ final class OomAttribution {
                 || (!name.isEmpty()
                         && suspects.stream().allMatch(each -> each.owner.name().equals(name)));
         // A container usually ends with its first incident, but a pod can have many.
-        boolean explainsAll =
-                newest.isParent() || suspects.size() >= IncidentCount.of(parent, left.kills(), left.groupKills());
+        boolean explainsAll = newest.isParent()
+                || suspects.size() >= IncidentCount.of(parent, unexplained.kills(), unexplained.groupKills());
         return isOnlyOne && explainsAll ? newest : null;
     }
 
@@ -136,13 +136,13 @@ final class OomAttribution {
 
     /** Gives each removed child with unrecorded kills the group kills and the OOM event that it lacks. It gives no kills. Returns the last such child, or null. */
     private static @Nullable CgroupOomCounters completePartlyReadChildren(
-            CgroupOomCounters parent, UnexplainedEvents left) {
+            CgroupOomCounters parent, UnexplainedEvents unexplained) {
         CgroupOomCounters last = null;
         for (CgroupOomCounters child : parent.children()) {
             if (child.isRemoved() && child.unrecorded(KILL) > 0) {
                 long missingGroupKills = leastGroupKills(child) - child.unrecorded(GROUP_KILL);
                 long missingOoms = child.ooms.hasRisenRecently() ? 0 : 1;
-                left.giveTo(child, /* maxKills= */ 0, missingGroupKills, missingOoms);
+                unexplained.assignTo(child, /* maxKills= */ 0, missingGroupKills, missingOoms);
                 last = child;
             }
         }
@@ -159,21 +159,21 @@ final class OomAttribution {
         return Math.max(least, counters.unrecorded(GROUP_KILL));
     }
 
-    private void assignToLoggedContainers(CgroupOomCounters parent, PodOoms pod, UnexplainedEvents left) {
+    private void assignToLoggedContainers(CgroupOomCounters parent, PodOoms pod, UnexplainedEvents unexplained) {
         groupBy(history.reports(pod.uid), Report::containerId).forEach((id, reports) -> {
             CgroupOomCounters child =
                     findChild(parent, each -> each.owner.containerId().equals(id));
-            if (left.kills() > 0 && (child == null || child.isRemoved())) {
-                assignReports(reports, child == null ? cgroups.addNeverRead(parent, id) : child, left);
+            if (unexplained.kills() > 0 && (child == null || child.isRemoved())) {
+                assignReports(reports, child == null ? cgroups.addNeverRead(parent, id) : child, unexplained);
             }
         });
     }
 
-    private void assignToLoggedPods(CgroupOomCounters slice, UnexplainedEvents left) {
+    private void assignToLoggedPods(CgroupOomCounters slice, UnexplainedEvents unexplained) {
         groupBy(history.reports(), Report::podUid).forEach((uid, reports) -> {
             CgroupOomCounters child = findChild(slice, each -> each.pod != null && each.pod.uid.equals(uid));
-            if (left.kills() > 0 && (child == null ? happenedIn(slice, reports.get(0)) : child.isRemoved())) {
-                assignReports(reports, child == null ? cgroups.addNeverRead(slice, "pod" + uid) : child, left);
+            if (unexplained.kills() > 0 && (child == null ? happenedIn(slice, reports.get(0)) : child.isRemoved())) {
+                assignReports(reports, child == null ? cgroups.addNeverRead(slice, "pod" + uid) : child, unexplained);
             }
         });
     }
@@ -188,11 +188,11 @@ final class OomAttribution {
     }
 
     /** Gives the child what the log has, but its counters lack. Each report is one OOM, with at most one group kill. */
-    private static void assignReports(List<Report> reports, CgroupOomCounters child, UnexplainedEvents left) {
+    private static void assignReports(List<Report> reports, CgroupOomCounters child, UnexplainedEvents unexplained) {
         long kills = reports.stream().mapToLong(report -> report.kills().size()).sum();
         long missingKills = kills - child.unrecorded(KILL);
         long missingGroupKills = reports.size() - child.unrecorded(GROUP_KILL);
-        left.giveTo(child, missingKills, missingGroupKills, reports.size());
+        unexplained.assignTo(child, missingKills, missingGroupKills, reports.size());
     }
 
     private static Map<String, List<Report>> groupBy(List<Report> reports, Function<Report, String> key) {

@@ -38,7 +38,7 @@ public final class OomCauseReader {
         List<CgroupOomCounters> all = ledger.beginTick();
         for (int i = all.size() - 1; i >= 0; i--) { // children first
             CgroupOomCounters counters = all.get(i);
-            counters.update();
+            counters.update(ledger.tickNumber());
             if (!counters.isRemoved()) {
                 readCause(counters, now);
             }
@@ -77,11 +77,11 @@ public final class OomCauseReader {
 
     /** With crun, a container has an inner cgroup with its processes and the same limits. Both are read. */
     private void readLimits(CgroupOomCounters counters, long now) {
-        reader.readAnew(counters.cgroup, CgroupFile.oomLimits(), now);
+        reader.readAlways(counters.cgroup, CgroupFile.oomLimits(), now);
         ContainerState container = counters.owner.container();
         Cgroup inner = container == null ? null : container.inner();
         if (inner != null) {
-            reader.readAnew(inner, CgroupFile.oomLimits(), now);
+            reader.readAlways(inner, CgroupFile.oomLimits(), now);
         }
     }
 

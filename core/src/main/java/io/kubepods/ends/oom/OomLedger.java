@@ -34,12 +34,7 @@ public final class OomLedger {
     private final TrackedCgroups cgroups;
     private final OomAttribution attribution;
     private final ScrapedOoms scraped;
-
-    /** The cgroups in the state file; null if no state of this boot was restored. */
-    private @Nullable SavedCgroups saved;
-
-    /** Null except in the ticks that record the kills from while the agent was down. */
-    private @Nullable Downtime downtime;
+    private final OomRestart restart;
 
     public OomLedger(OomHistory history, PodsWithSaved source) {
         this.history = history;
@@ -47,12 +42,20 @@ public final class OomLedger {
         cgroups = new TrackedCgroups(totals, changes, source);
         attribution = new OomAttribution(cgroups, history, source);
         scraped = new ScrapedOoms(source, totals::hasCgroup);
+        restart = new OomRestart(cgroups, totals, source);
     }
 
     /** Returns the counters that {@link OomCauseReader#tick} must update, parents first. */
     List<CgroupOomCounters> beginTick() {
-        continueAfterRestart();
+        if (!hasStarted()) {
+            changes.markUnsaved();
+            restart.addRemovedCgroups();
+        }
         return cgroups.all();
+    }
+
+    long tickNumber() {
+        return cgroups.completedTicks();
     }
 
     /** Records the kills in the updated counters. */
@@ -86,7 +89,7 @@ public final class OomLedger {
             parent.kills.markAllRecorded();
         }
         if (parent.canRecord()) {
-            attribution.assignUnexplainedKills(parent, downtime);
+            attribution.assignUnexplainedKills(parent, restart.downtime());
         }
     }
 
@@ -130,6 +133,7 @@ public final class OomLedger {
 
     /** @param kills {@link Value#ABSENT} if the counters do not show how many belong to this incident */
     private void recordIncident(CgroupOomCounters container, long kills, Counts counts, long now) {
+        Downtime downtime = restart.downtime();
         Report report = history.takeReport(container);
         OomLimit limit = OomLimit.of(container, report, downtime != null);
         OomIncident incident = history.add(container, limit, kills, report);
@@ -159,32 +163,13 @@ public final class OomLedger {
         }
     }
 
-    /** The first ticks also record the kills in cgroups that were removed while the agent was down. */
-    private void continueAfterRestart() {
-        if (!hasStarted()) {
-            changes.markUnsaved();
-            if (saved != null) {
-                saved.pods().stream()
-                        .filter(pod -> !totals.hasCgroup(pod.uid()))
-                        .forEach(source::addDeleted);
-                totals.updateNamesOfDeleted(source);
-                saved.addRemoved(cgroups);
-            }
-        }
-        if (cgroups.completedTicks() >= Downtime.TICKS_TO_RECORD) {
-            downtime = null;
-        }
-    }
-
     /** @param container null for a pod or a slice */
     public void added(Cgroup cgroup, @Nullable ContainerState container) {
         CgroupOomCounters counters = cgroups.add(cgroup, container);
         if (hasStarted()) {
             counters.firstRead.foundWhileRunning();
-        } else if (saved != null) {
-            saved.restore(counters);
         } else {
-            counters.firstRead.foundWithoutSavedState();
+            restart.foundInFirstTick(counters);
         }
     }
 
@@ -228,13 +213,12 @@ public final class OomLedger {
         if (state.scraped() != null) {
             scraped.restore(state.scraped(), nanos);
         }
-        saved = state.knowsCgroups() ? new SavedCgroups(state) : null;
-        downtime = state.knowsCgroups() ? Downtime.since(state, history.downtimeNanos()) : null;
+        restart.restore(state, history.downtimeNanos());
     }
 
-    /** True if the saved state has this pod, and the first tick has not found it yet. Its cgroups must be read even if they are empty. */
+    /** True if the first tick must read this pod's cgroups even if they are empty, because the saved state has them. */
     public boolean awaits(String podUid) {
-        return saved != null && saved.hasPod(podUid);
+        return restart.awaits(podUid);
     }
 
     /** Returns the state to save, or null if it has not changed since the last call. */

@@ -39,24 +39,24 @@ final class UnexplainedEvents {
         return ooms;
     }
 
-    void giveAllTo(CgroupOomCounters child) {
-        giveTo(child, kills, groupKills, ooms);
+    void assignAllTo(CgroupOomCounters child) {
+        assignTo(child, kills, groupKills, ooms);
     }
 
-    /** Adds events to the child's counters, as if they had been read there. Gives no more than are left. */
-    void giveTo(CgroupOomCounters child, long maxKills, long maxGroupKills, long maxOoms) {
-        kills -= give(child.kills, Math.min(kills, maxKills));
-        groupKills -= give(child.groupKills, Math.min(groupKills, maxGroupKills));
-        long givenOoms = give(child.ooms, Math.min(ooms, maxOoms));
-        ooms -= givenOoms;
+    /** Adds events to the child's counters, as if they had been read there. Assigns no more than are left. */
+    void assignTo(CgroupOomCounters child, long maxKills, long maxGroupKills, long maxOoms) {
+        kills -= assign(child.kills, Math.min(kills, maxKills));
+        groupKills -= assign(child.groupKills, Math.min(groupKills, maxGroupKills));
+        long assignedOoms = assign(child.ooms, Math.min(ooms, maxOoms));
+        ooms -= assignedOoms;
         if (!child.isParent()) {
-            child.localOoms.addUnread(givenOoms);
+            child.localOoms.addUnread(assignedOoms);
         }
     }
 
-    private static long give(OomCounter counter, long events) {
-        long given = Math.max(0, events);
-        counter.addUnread(given);
-        return given;
+    private static long assign(OomCounter counter, long events) {
+        long assigned = Math.max(0, events);
+        counter.addUnread(assigned);
+        return assigned;
     }
 }
