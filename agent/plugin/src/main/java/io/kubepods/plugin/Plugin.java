@@ -46,9 +46,8 @@ public final class Plugin {
     @SuppressWarnings("SystemConsoleNull") // because of jdk.console
     public static void main(String[] arguments) {
         System.setProperty("jdk.console", "java.base"); // otherwise JDK 22 to 24 have a console without a terminal
-        CompletableFuture<Void> warmUp =
-                CompletableFuture.runAsync(Plugin::warmUp, task -> new Thread(task, "warm-up").start());
-        deleteUnusableArchive();
+        CompletableFuture<Void> warmUp = FastStart.startWarmUp();
+        FastStart.deleteUnusableArchive();
         if (Boolean.getBoolean("kubepods.background")) { // a login program then ignores Ctrl-C, too
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(
@@ -64,37 +63,8 @@ public final class Plugin {
                 new PrintStream(System.err, true, charset),
                 console != null,
                 warmUp);
-        stopSelectors();
+        FastStart.stopSelectors();
         System.exit(code);
-    }
-
-    /** At its exit, HotSpot waits 0.3 s for threads in native code. The HTTP client of JDK 17 cannot be closed, but its thread ends on an interrupt. */
-    private static void stopSelectors() {
-        Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().endsWith("-SelectorManager"))
-                .forEach(Thread::interrupt);
-    }
-
-    /** Initializes JSON and TLS on another core while the parser is built. Each takes about as long as the parser. */
-    private static void warmUp() {
-        JsonMapper.shared().readTree("{\"a\": [1]}");
-        try {
-            SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(new KeyManager[0], new TrustManager[0], null);
-            SSLEngine engine = tls.createSSLEngine();
-            engine.setUseClientMode(true);
-            engine.beginHandshake();
-        } catch (GeneralSecurityException | SSLException e) {
-            // the real connection reports it
-        }
-    }
-
-    /** The launcher then writes a new class archive. It cannot see by itself that the JVM has refused one. */
-    private static void deleteUnusableArchive() {
-        String archive = System.getProperty("kubepods.class.archive");
-        if (archive != null && !System.getProperty("java.vm.info", "").contains("sharing")) {
-            var unused = new File(archive).delete();
-        }
     }
 
     public static int run(

@@ -1,5 +1,6 @@
 package io.kubepods.agent.metrics;
 
+import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.metrics.exposition.Scrape;
 import io.kubepods.agent.metrics.exposition.Table;
@@ -55,7 +56,15 @@ public final class KernelMetrics implements MetricSource {
     private final boolean exportsZeros;
 
     /** Differs from an earlier one if the labels of a container or pod may have changed. */
-    private record Revision(Object subject, int number) {}
+    private record Revision(Object subject, int number) {
+        static Revision ofContainer(ContainerState container) {
+            return new Revision(container, container.pod().revision());
+        }
+
+        static Revision ofPod(PodState pod) {
+            return new Revision(pod, pod.revision());
+        }
+    }
 
     /** @param namesProcesses false to leave out exemplars, which name killed processes */
     public KernelMetrics(NodeSampler sampler, MetricSettings settings, boolean namesProcesses) {
@@ -66,31 +75,44 @@ public final class KernelMetrics implements MetricSource {
         requests = new RequestFamilies(settings);
         // A table has families, and a function for a subject's labels. A large one also has a key, under which it
         // caches these labels.
-        containers = settings.table(
-                ContainerFamilies.all(settings.profile().has("kubepods_container_cpu_throttle_tick_ratio")),
-                ContainerFamilies::labels,
-                container -> new Revision(container, container.pod().revision()));
+        boolean hasHistogram = settings.profile().has("kubepods_container_cpu_throttle_tick_ratio");
+        containers = settings.table(ContainerFamilies.all(hasHistogram), ContainerFamilies::labels, Revision::ofContainer);
         peaks = settings.table(ContainerFamilies.PEAKS, ContainerFamilies::labels, MemoryPeaks.Peak::name);
+        pods = settings.table(podFamilies(settings), KernelMetrics::podLabels, Revision::ofPod);
         slices = settings.table(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));
+        node = settings.table(NodeFamilies.ALL, state -> Labels.EMPTY);
+
         oomsTotal = settings.table(OomFamilies.ALL_OOMS, OomFamilies::labels, DelayedCount::key);
-        containerOoms = settings.table(
-                OomFamilies.CONTAINERS,
-                ooms -> Labels.of("container", ooms.container(), "namespace", ooms.namespace(), "pod", ooms.pod()),
-                ooms -> ooms);
-        podOoms = settings.table(
-                OomFamilies.PODS, ooms -> Labels.of("namespace", ooms.namespace(), "pod", ooms.pod()), ooms -> ooms);
+        containerOoms = settings.table(OomFamilies.CONTAINERS, KernelMetrics::containerLabels, KernelMetrics::keyOf);
+        podOoms = settings.table(OomFamilies.PODS, KernelMetrics::unattributedLabels, KernelMetrics::keyOf);
         sliceOoms = settings.table(OomFamilies.SLICES, slice -> Labels.of("slice", slice.label()));
+
         terminations =
                 settings.table(TerminationFamilies.CONTAINERS, TerminationFamilies::labels, TerminationCount::key);
         evictions = settings.table(TerminationFamilies.PODS, TerminationFamilies::labels);
+    }
 
-        node = settings.table(NodeFamilies.ALL, state -> Labels.EMPTY);
-        pods = settings.table(
-                Stream.of(PodFamilies.all(settings.profile()), PodFamilies.labels(settings.podLabels()))
-                        .flatMap(List::stream)
-                        .toList(),
-                pod -> Labels.of("namespace", pod.namespace(), "pod", pod.name()),
-                pod -> new Revision(pod, pod.revision()));
+    private static List<Family<PodState>> podFamilies(MetricSettings settings) {
+        return Stream.of(PodFamilies.all(settings.profile()), PodFamilies.labels(settings.podLabels()))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static Labels podLabels(PodState pod) {
+        return Labels.of("namespace", pod.namespace(), "pod", pod.name());
+    }
+
+    private static Labels containerLabels(OomSeries ooms) {
+        return Labels.of("container", ooms.container(), "namespace", ooms.namespace(), "pod", ooms.pod());
+    }
+
+    private static Labels unattributedLabels(OomSeries ooms) {
+        return Labels.of("namespace", ooms.namespace(), "pod", ooms.pod());
+    }
+
+    /** A series never changes its labels, so it is its own key. */
+    private static Object keyOf(OomSeries ooms) {
+        return ooms;
     }
 
     @Override

@@ -1,0 +1,49 @@
+package io.kubepods.plugin;
+
+import java.io.File;
+import java.security.GeneralSecurityException;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Makes the plugin's JVM start and exit sooner. No answer depends on it. */
+final class FastStart {
+    private FastStart() {}
+
+    static CompletableFuture<Void> startWarmUp() {
+        return CompletableFuture.runAsync(FastStart::warmUp, task -> new Thread(task, "warm-up").start());
+    }
+
+    /** At its exit, HotSpot waits 0.3 s for threads in native code. The HTTP client of JDK 17 cannot be closed, but its thread ends on an interrupt. */
+    static void stopSelectors() {
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().endsWith("-SelectorManager"))
+                .forEach(Thread::interrupt);
+    }
+
+    /** Initializes JSON and TLS on another core while the parser is built. Each takes about as long as the parser. */
+    private static void warmUp() {
+        JsonMapper.shared().readTree("{\"a\": [1]}");
+        try {
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(new KeyManager[0], new TrustManager[0], null);
+            SSLEngine engine = tls.createSSLEngine();
+            engine.setUseClientMode(true);
+            engine.beginHandshake();
+        } catch (GeneralSecurityException | SSLException e) {
+            // the real connection reports it
+        }
+    }
+
+    /** The launcher then writes a new class archive. It cannot see by itself that the JVM has refused one. */
+    static void deleteUnusableArchive() {
+        String archive = System.getProperty("kubepods.class.archive");
+        if (archive != null && !System.getProperty("java.vm.info", "").contains("sharing")) {
+            var unused = new File(archive).delete();
+        }
+    }
+}
