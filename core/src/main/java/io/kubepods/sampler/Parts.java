@@ -86,7 +86,7 @@ final class Parts {
                 tree.unknown(),
                 model.unnamed(),
                 tree.podsWithTooManyChildren(),
-                readers.processes().cappedContainers(),
+                readers.cappedContainers(),
                 room.leftOut(),
                 model.podsQosMismatched(),
                 posix.keptFiles(),

@@ -14,8 +14,14 @@ import java.util.Map;
  * Reads the files of cgroups into their samples.
  *
  * <p>A file's values are <i>fresh</i> after a read. They stay so until inotify reports a write, or until they <i>expire</i> with age.
- * {@link #read(Cgroup, CgroupFile[], long)} skips a fresh file if its {@linkplain CgroupFile.RereadWhen rule} shows that it cannot have changed.
- * It then <i>confirms</i> the values, which count as just read. {@link #readIfOld} skips every fresh file, and {@code readAnew} skips none.
+ * The methods differ in what they skip:
+ *
+ * <ul>
+ *   <li>{@code read} is the usual one. It skips a fresh file if its {@linkplain CgroupFile.RereadWhen rule} shows that it cannot have changed.
+ *       It then <i>confirms</i> the values, which count as just read.
+ *   <li>{@link #readUnlessFresh} skips every fresh file.
+ *   <li>{@code readAlways} skips nothing. Neither does {@link #readInto}, which fills another sample than the cgroup's.
+ * </ul>
  *
  * <p>A failed read throws nothing, and its errno has this meaning:
  *
@@ -172,7 +178,7 @@ public final class CgroupReader {
     }
 
     /** Reads only the files that are not fresh, whatever their rule says. */
-    public void readIfOld(Cgroup cgroup, CgroupFile[] which, long now) {
+    public void readUnlessFresh(Cgroup cgroup, CgroupFile[] which, long now) {
         for (CgroupFile file : which) {
             if (!cgroup.sample().value(file).isFresh()) {
                 readFile(cgroup, file, now);
@@ -190,16 +196,16 @@ public final class CgroupReader {
     }
 
     /** Reads the given files even if they are known to be unchanged. */
-    public void readAnew(Cgroup cgroup, CgroupFile[] which, long now) {
+    public void readAlways(Cgroup cgroup, CgroupFile[] which, long now) {
         for (CgroupFile file : which) {
             readFile(cgroup, file, now);
         }
     }
 
-    public void readAnew(ContainerCgroups container, CgroupFile[] which, long now) {
-        readAnew(container.cgroup(), which, now);
+    public void readAlways(ContainerCgroups container, CgroupFile[] which, long now) {
+        readAlways(container.cgroup(), which, now);
         if (container.inner() != null) {
-            readAnew(container.processes(), which, now);
+            readAlways(container.processes(), which, now);
         }
     }
 

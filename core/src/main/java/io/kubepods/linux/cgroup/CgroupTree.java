@@ -94,6 +94,7 @@ public final class CgroupTree {
             mustWalkAgain = false;
             isListingIncomplete = false;
             int leftOutBefore = capacity.leftOut();
+            overload.reviewAbandoned(root, walk, now);
             walkFromRoot(walk, now);
             if (hasRoleChanged) {
                 hasRoleChanged = false;
@@ -112,7 +113,6 @@ public final class CgroupTree {
 
     /** Lists a cgroup if necessary, and then visits its children. */
     private void visit(Cgroup cgroup, int depth, Walk walk, long now) {
-        overload.recheckAbandoned(cgroup, walk);
         boolean isUpToDate = true;
         if (mustList(cgroup, walk)) {
             isUpToDate = list(cgroup, walk, now);
@@ -127,9 +127,7 @@ public final class CgroupTree {
             Cgroup child = cgroup.childAt(i);
             if (child.role() == Role.CONTAINER) {
                 lookForInnerCgroup(child, now);
-            } else if (!overload.leaveOutIfAbandoned(cgroup, child, walk, now)
-                    && child.role().isListed
-                    && depth < MAX_DEPTH) {
+            } else if (child.role().isListed && depth < MAX_DEPTH) {
                 visit(child, depth + 1, walk, now);
             }
         }

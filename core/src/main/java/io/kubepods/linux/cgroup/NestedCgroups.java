@@ -51,9 +51,9 @@ public final class NestedCgroups {
             }
             read++;
             Cgroup child = above.child(each.name(), each.inode());
-            reader.readAnew(child, EVENTS, now);
+            reader.readAlways(child, EVENTS, now);
             if (child.sample().memoryEvents(MemoryEvents.OOM) > 0) {
-                reader.readAnew(child, OWN_LIMIT, now);
+                reader.readAlways(child, OWN_LIMIT, now);
                 if (child.sample().memoryEventsLocal(MemoryEvents.OOM) > 0) {
                     found.add(child);
                 }

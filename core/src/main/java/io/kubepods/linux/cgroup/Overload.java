@@ -82,22 +82,24 @@ final class Overload {
         }
     }
 
-    /** Removes a child from the tree if it is an abandoned pod. Returns true then. */
-    boolean leaveOutIfAbandoned(Cgroup parent, Cgroup child, Walk walk, long now) {
-        boolean isAbandoned = walk.includes(Walk.OUTSIDE_TOO) && abandoned.checkPod(child, now);
-        if (isAbandoned) {
-            parent.leftOut().podAbandoned(child.id());
-            known.remove(child);
+    /** Leaves out the pods that are abandoned now. In a recheck, it also lets the walk add abandoned containers that have a process again. */
+    void reviewAbandoned(Cgroup cgroup, Walk walk, long now) {
+        if (!walk.includes(Walk.OUTSIDE_TOO)) {
+            return;
         }
-        return isAbandoned;
-    }
-
-    /** In a recheck, lets the next listing add the abandoned containers that have a process again. */
-    void recheckAbandoned(Cgroup parent, Walk walk) {
         if (walk == Walk.RECHECK
-                && parent.hasAbandonedChildren()
-                && !parent.role().isSlice()) {
-            abandoned.recheck(parent);
+                && cgroup.hasAbandonedChildren()
+                && !cgroup.role().isSlice()) {
+            abandoned.recheck(cgroup);
+        }
+        for (int i = cgroup.childCount() - 1; i >= 0; i--) { // backwards, because a child may be removed
+            Cgroup child = cgroup.childAt(i);
+            if (abandoned.checkPod(child, now)) {
+                cgroup.leftOut().podAbandoned(child.id());
+                known.remove(child);
+            } else {
+                reviewAbandoned(child, walk, now);
+            }
         }
     }
 }

@@ -15,11 +15,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the processes of a container. It finds the first one and reads its files. It also finds the highest <i>badness</i> among them, which is the
- * score by which the OOM killer chooses its victim.
+ * Finds the first process of a container, and reads its oom_score_adj and oom_score.
  *
- * <p>A sample starts with {@link #beginSample}. Each container then needs {@link #find} if its first process is not known, {@link #read}, and
- * {@link #highestBadness}. The getters report what these calls have noticed.
+ * <p>A sample starts with {@link #beginSample}. Each container then needs {@link #find} if its first process is not known, and {@link #read}.
+ * The getters report what these calls have noticed.
  *
  * <p>The first process has number 1 in its pid namespace. If the containers of the pod share a namespace, there is no such process. Then
  * it is the one whose parent is outside the container (the runtime's shim, or conmon); if there are several, the first in cgroup.procs.
@@ -27,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InitProcessReader {
 
-    /** The badness of at most this many processes of a container is computed. */
-    public static final int MAX_COMPARED = 64;
+    /** The most processes of a container whose files are compared. */
+    static final int MAX_COMPARED = 64;
 
     static final KernelFile.Name STATUS = new KernelFile.Name("status");
 
@@ -42,21 +41,17 @@ public final class InitProcessReader {
 
     private record Candidate(int pid, ProcessStatus status) {}
 
-    private final long pageSize = PosixFiles.pageSize();
     private final PosixFiles posix;
     private final ValueReader reader;
     private final ProcessLister lister;
     private final Path procfs;
     private final ProcessIds pids;
-    private final ProcessMemory memory = new ProcessMemory();
     private final SingleValue adjustment = new SingleValue();
     private final LabelledNumbers openFilesLimit = new LabelledNumbers(OPEN_FILES);
 
     // Since beginSample().
     private boolean areHidden;
     private int cappedContainers;
-
-    private long processCount = Value.ABSENT;
 
     public InitProcessReader(PosixFiles posix, ValueReader reader, KernelDirectories directories, Path procfs) {
         this.posix = posix;
@@ -83,7 +78,6 @@ public final class InitProcessReader {
             }
         }
         if (best == null) {
-            // Count it here, because highestBadness() does not run for a container without a first process.
             cappedContainers += lister.isTruncated() || pids.size() > ProcessLister.MAX_SEARCHED ? 1 : 0;
             return null;
         }
@@ -126,54 +120,6 @@ public final class InitProcessReader {
             }
             process.openFilesLimit = openFilesLimit.get(0);
         }
-    }
-
-    /** The number of processes that {@link #highestBadness} has found; {@link Value#ABSENT} if it could not read all. */
-    public long processCount() {
-        return processCount;
-    }
-
-    /**
-     * Computes the highest OOM badness of a container's processes, among the first 64. Also updates the name of the first one.
-     *
-     * @param init the first process, as it was just read
-     * @param cgroup the cgroup that contains the processes
-     * @param threads the number of threads in the container; if the first process has as many, it is the only one
-     * @param totalPages the node's memory and swap in pages
-     * @return see {@link ProcessMemory#badness}
-     */
-    public long highestBadness(InitProcess init, Cgroup cgroup, long threads, long totalPages, long now) {
-        processCount = Value.ABSENT;
-        int length = reader.read(init.statusFile, memory, now);
-        if (length <= 0) {
-            return Value.ABSENT;
-        }
-        init.updateCommand(reader.text(), length);
-        long worst = ProcessMemory.badness(memory.usedBytes(), init.oomScoreAdj(), totalPages, pageSize);
-        if (threads >= 0 && threads == memory.threads()) {
-            processCount = 1;
-            return worst;
-        }
-        if (readPids(cgroup, now)) {
-            processCount = lister.isTruncated() ? Value.ABSENT : pids.size();
-            cappedContainers += lister.isTruncated() || pids.size() > MAX_COMPARED ? 1 : 0;
-            for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {
-                if (pids.get(i) != init.pid()) {
-                    worst = Math.max(worst, badness(pids.get(i), totalPages, now));
-                }
-            }
-        }
-        return worst;
-    }
-
-    /** Computes the badness of a process, which may have ended by now. */
-    private long badness(int pid, long totalPages, long now) {
-        KernelDirectory directory = directory(pid);
-        if (reader.read(new KernelFile(directory, STATUS, KernelFile.Use.RARELY), memory, now) <= 0) {
-            return Value.ABSENT;
-        }
-        reader.read(new KernelFile(directory, InitProcess.OOM_SCORE_ADJ, KernelFile.Use.RARELY), adjustment, now);
-        return ProcessMemory.badness(memory.usedBytes(), adjustment.get(), totalPages, pageSize);
     }
 
     private KernelDirectory directory(int pid) {
@@ -224,7 +170,7 @@ public final class InitProcessReader {
         return areHidden;
     }
 
-    /** The number of containers with more processes or cgroups than were read, since {@link #beginSample}. */
+    /** The number of containers in which {@link #find} has given up, since {@link #beginSample}. */
     public int cappedContainers() {
         return cappedContainers;
     }

@@ -4,6 +4,7 @@ import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupTree;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.procfs.BadnessReader;
 import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.linux.procfs.InitProcessReader;
 import io.kubepods.measure.node.ContainerState;
@@ -17,17 +18,24 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the first process of each container up to date, and the values that come from all its processes. */
 final class ContainerProcesses {
+    enum Found {
+        /** A sandbox with only its pause process, for which nothing was read. */
+        ONLY_PAUSE,
+        OTHER
+    }
+
     private final PosixFiles posix;
     private final CgroupTree tree;
     private final InitProcessReader processes;
-
+    private final BadnessReader badness;
     private final NodeMemory memory;
 
     /** Containers of which only the first process was read. */
     private final Set<ContainerState> unread = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    ContainerProcesses(PosixFiles posix, CgroupTree tree, InitProcessReader processes, NodeMemory memory) {
-
+    ContainerProcesses(
+            PosixFiles posix, CgroupTree tree, InitProcessReader processes, BadnessReader badness, NodeMemory memory) {
+        this.badness = badness;
         this.memory = memory;
         this.posix = posix;
         this.tree = tree;
@@ -36,19 +44,16 @@ final class ContainerProcesses {
 
     void beginSample() {
         processes.beginSample();
+        badness.beginSample();
     }
 
-    /**
-     * Call after the container's cgroup was read.
-     *
-     * @return false if nothing was read, because the container has only a pause process
-     */
-    boolean read(ContainerState container, long now) {
+    /** Call after the container's cgroup was read. */
+    Found read(ContainerState container, long now) {
         long threads = container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
         InitProcess known = container.init();
         boolean mustSearch = known == null || known.isSearchDue(now);
         if (!mustSearch && container.isSandbox() && threads == 1) {
-            return false;
+            return Found.ONLY_PAUSE;
         }
         unread.add(container); // before the search, which may find the container deleted and remove it
         if (known != null && !processes.read(known, now)) {
@@ -61,7 +66,7 @@ final class ContainerProcesses {
         if (!container.isNamed()) {
             readAll(container, now); // the name of its first process may show that it is a sandbox
         }
-        return true;
+        return Found.OTHER;
     }
 
     /** Reads the processes that {@link #read} has left, and computes the order of OOM kills. */
@@ -78,10 +83,12 @@ final class ContainerProcesses {
         InitProcess init = container.init();
         long threads = container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
         long totalPages = memory.totalPages(PosixFiles.pageSize());
-        long badness = init == null
-                ? Value.ABSENT
-                : processes.highestBadness(init, container.processes(), threads, totalPages, now);
-        container.setProcesses(init == null ? Value.ABSENT : processes.processCount(), badness);
+        if (init == null) {
+            container.setProcesses(Value.ABSENT, Value.ABSENT);
+        } else {
+            long highest = badness.readHighest(init, container.processes(), threads, totalPages, now);
+            container.setProcesses(badness.processCount(), highest);
+        }
         unread.remove(container);
     }
 

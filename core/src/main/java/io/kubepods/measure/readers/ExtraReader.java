@@ -77,7 +77,7 @@ final class ExtraReader {
     void sandboxMemory(List<ContainerState> containers, long now) {
         for (ContainerState container : containers) {
             if (container.isOnlyPause()) {
-                reader.readIfOld(container.cgroup(), MEMORY, now);
+                reader.readUnlessFresh(container.cgroup(), MEMORY, now);
             } else if (container.isSandbox()) {
                 reader.read(container.cgroup(), MEMORY, now);
             }

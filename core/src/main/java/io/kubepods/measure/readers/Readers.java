@@ -8,6 +8,7 @@ import io.kubepods.linux.cgroup.CgroupTree;
 import io.kubepods.linux.kernel.KernelDirectories;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.linux.kernel.ValueReader;
+import io.kubepods.linux.procfs.BadnessReader;
 import io.kubepods.linux.procfs.InitProcessReader;
 import io.kubepods.linux.procfs.NetworkReader;
 import io.kubepods.measure.host.HostReader;
@@ -40,6 +41,7 @@ public final class Readers {
     private final LimitsReader limits;
     private final HostReader host;
     private final InitProcessReader processes;
+    private final BadnessReader badness;
     private final SystemCgroups system;
     private final ScrapeReader scrapes;
 
@@ -73,6 +75,7 @@ public final class Readers {
         doesAnyWaitForIo = waits::doesAnyWaitForIo;
         limits = new LimitsReader(posix, values, directories, procfs);
         processes = new InitProcessReader(posix, values, directories, procfs);
+        badness = new BadnessReader(values, directories, procfs);
         system = new SystemCgroups(values, cgroups, processes);
         scrapes = new ScrapeReader(
                 model,
@@ -80,7 +83,7 @@ public final class Readers {
                 machine,
                 memories,
                 limits,
-                new ContainerProcesses(posix, tree, processes, machine.memory),
+                new ContainerProcesses(posix, tree, processes, badness, machine.memory),
                 new Networks(model, processes, new NetworkReader(posix, values, procfs)),
                 new ExtraReader(model, machine.memory, cgroups, system, processes));
     }
@@ -189,6 +192,11 @@ public final class Readers {
 
     public InitProcessReader processes() {
         return processes;
+    }
+
+    /** The number of containers with more processes or cgroups than the last sample has read. */
+    public int cappedContainers() {
+        return processes.cappedContainers() + badness.cappedContainers();
     }
 
     public OomHandlers oomHandlers() {

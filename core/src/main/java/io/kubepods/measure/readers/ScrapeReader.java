@@ -129,8 +129,8 @@ public final class ScrapeReader {
         if (container.cgroup().isOutsidePod()) {
             readLimitsAbove(container.cgroup());
         }
-        boolean hasOnlyPauseProcess = !processes.read(container, now);
-        if (hasOnlyPauseProcess) {
+        ContainerProcesses.Found found = processes.read(container, now);
+        if (found == ContainerProcesses.Found.ONLY_PAUSE) {
             return exists;
         }
         if (container.inner() != null) {

@@ -71,7 +71,7 @@ final class UsageReader {
         }
         long periods = cgroup.sample().cpuStat(CpuStat.NR_PERIODS);
         if (CpuLimitReads.isDue(cgroup, pod.throttleWindow(), periods, pod.cpu().ticks())) {
-            reader.readAnew(cgroup, CpuLimitReads.FILES, now);
+            reader.readAlways(cgroup, CpuLimitReads.FILES, now);
         }
         pod.cpu().add(previousTick, now, cgroup);
     }
@@ -86,7 +86,7 @@ final class UsageReader {
                 container.throttleWindow(),
                 periods,
                 container.cpu().ticks())) {
-            reader.readAnew(container, CpuLimitReads.FILES, now);
+            reader.readAlways(container, CpuLimitReads.FILES, now);
         }
 
         // Only cpu.stat.local has the whole wait if the pod has a quota too. It changes only after throttling.

@@ -232,12 +232,14 @@ class InitProcessReaderTest {
         process(200, 90, "200\t1");
         process(300, 200, "300\t2");
         InitProcess init = Objects.requireNonNull(processes.find(container, 0));
-        processes.highestBadness(init, container, Value.ABSENT, 1_000, 0);
-        assertEquals(2, processes.processCount());
+        BadnessReader badness =
+                new BadnessReader(new ValueReader(this::read, readErrors, malformed), posix, node.procfs);
+        badness.readHighest(init, container, Value.ABSENT, 1_000, 0);
+        assertEquals(2, badness.processCount());
 
         failing.put("cgroup.procs", Errno.EIO);
-        processes.highestBadness(init, container, Value.ABSENT, 1_000, 0);
-        assertEquals(Value.ABSENT, processes.processCount());
+        badness.readHighest(init, container, Value.ABSENT, 1_000, 0);
+        assertEquals(Value.ABSENT, badness.processCount());
         init.close(posix);
     }
 
