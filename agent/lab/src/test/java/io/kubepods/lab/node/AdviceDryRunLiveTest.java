@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Sends pods with pasted blocks to a real API server. docs/benchmarks.md has the command. */
+/** Sends pods with pasted blocks to a real API server. CONTRIBUTING.md has the command. */
 @EnabledIfSystemProperty(named = "node.lab.advice", matches = "true")
 class AdviceDryRunLiveTest {
     @Test

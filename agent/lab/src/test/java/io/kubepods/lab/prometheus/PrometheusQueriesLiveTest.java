@@ -50,6 +50,15 @@ class PrometheusQueriesLiveTest {
                     "3",
                     prometheus.query("count(group by (pod) (" + throttled
                             + ") and on (pod) kubepods_pod_info{workload=~'pricing|invoices|suggest'})"));
+
+            String byWorkload = queries.stream()
+                    .filter(query -> query.contains("group_left (workload)"))
+                    .findFirst()
+                    .orElseThrow();
+            assertEquals(
+                    "1",
+                    prometheus.query("sum(" + byWorkload + " and on (workload) kubepods_pod_info{workload='invoices'})"
+                            + " == bool sum(kubepods_container_memory_working_set_bytes{container=~'render|sign'})"));
         }
     }
 
