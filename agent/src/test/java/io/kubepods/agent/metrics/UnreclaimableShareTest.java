@@ -172,6 +172,27 @@ class UnreclaimableShareTest {
         assertEquals(Map.of("api-0/main", USUAL, "web-0/main", 1.0, "web-0/proxy", 0.166_666), scrapeAfter(5));
     }
 
+    /** No agent has read its memory, and the pod's limit says nothing about its bytes. */
+    @Test
+    void aVictimOfItsPodsLimitHasASeriesWhileItIsDown() throws IOException {
+        TestPod shared = node.runWithSidecar("shop", "web-0").withEventFiles();
+        node.pass(5);
+        shared.main.killProcessAtPodsLimit();
+        shared.main.backOff(137, "OOMKilled");
+        node.pass(20);
+        restartAgent();
+        assertEquals(1.0, scrapeAfter(5).get("web-0/main"));
+    }
+
+    @Test
+    void oneSeriesEndsWhileAnotherBegins() throws IOException {
+        expectAfter(0, USUAL);
+        node.setScraperUp(false);
+        pod.delete();
+        node.run("shop", "web-0");
+        assertEquals(Map.of("web-0/main", USUAL), scrapeAfter(80));
+    }
+
     /** The kernel log has the kill's true time, which can be more than 70 s ago. */
     @ParameterizedTest
     @CsvSource({"10, false", "10, true", "120, false", "120, true"})
