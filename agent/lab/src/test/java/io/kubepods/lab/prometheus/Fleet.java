@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -22,8 +21,8 @@ import tools.jackson.databind.JsonNode;
 final class Fleet {
     static final long NOW = 1_767_225_600L;
     static final int PODS_OF_NODE = 110;
-    static final String OOMS = "kubepods_ooms_total";
 
+    private static final String OOMS = "kubepods_ooms_total";
     private static final int PODS_OF_WORKLOAD = 5;
     private static final int WORKLOADS_OF_NAMESPACE = 20;
     private static final long DAY = 86_400;
@@ -129,10 +128,6 @@ final class Fleet {
         }
         metrics.computeIfAbsent(name, key -> new ArrayList<>())
                 .add(new Original(labels, history, last, Math.max(0, last - values[0]) / values.length));
-    }
-
-    void removeOomZeros() {
-        Objects.requireNonNull(metrics.get(OOMS)).removeIf(original -> original.at(NOW) == 0);
     }
 
     private List<Subject> copiesOf(Original original) {

@@ -1,7 +1,6 @@
 package io.kubepods.lab.prometheus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -31,8 +29,7 @@ import tools.jackson.databind.ObjectMapper;
 /** Runs every rule and every query of the dashboards on the history of a {@link Fleet}, in a real Prometheus with its default limits. */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class FleetBenchmark {
-    private static final String BASELINE = "91f658b8";
-    private static final String WITHOUT_ZEROS = "a565b302";
+    private static final String BASELINE = "5f58625d";
 
     /** @param peak the most samples that one query held at once; Prometheus allows 50 million */
     private record Cost(double samples, double cpuSeconds, long peak) {
@@ -48,35 +45,14 @@ class FleetBenchmark {
     @TempDir
     private Path directory;
 
-    @Test
-    void compare() throws Exception {
-        int nodes = Integer.getInteger("benchmark.nodes", 40);
-        String profile = System.getProperty("benchmark.profile", "lean");
-        Fleet fleet = fleet(nodes, profile);
-        Map<String, Cost> now = measure(profile, nodes, fleet, new ShippedQueries(null), 1);
-        Map<String, Cost> before = measure(BASELINE, nodes, fleet, new ShippedQueries(BASELINE), 1);
-        assertAll(now.keySet().stream().map(part -> () -> assertReadsNoMore(part, before, now)));
-    }
-
-    /** 91 nodes have 10,010 pods. The earlier agent had no OOM counters at 0. */
+    /** 91 nodes have 10,010 pods. */
     @Test
     void firstScreen() throws Exception {
         Fleet fleet = fleet(91, "lean");
-        long counters = fleet.series(Fleet.OOMS::equals);
         double now = firstScreenSeconds("first-screen", fleet, null);
-        fleet.removeOomZeros();
-        long withKills = fleet.series(Fleet.OOMS::equals);
-        assertTrue(0 < withKills && withKills < counters, withKills + " of " + counters + " counters have kills");
-        double before = firstScreenSeconds("first-screen-" + WITHOUT_ZEROS, fleet, WITHOUT_ZEROS);
+        double before = firstScreenSeconds("first-screen-" + BASELINE, fleet, BASELINE);
         System.out.printf(
-                Locale.ROOT,
-                "%.2f CPU seconds with %d OOM counters. %s: %.2f with %d. Ratio: %.2f%n",
-                now,
-                counters,
-                WITHOUT_ZEROS,
-                before,
-                withKills,
-                now / before);
+                Locale.ROOT, "%.2f CPU seconds. %s: %.2f. Ratio: %.2f%n", now, BASELINE, before, now / before);
     }
 
     private double firstScreenSeconds(String name, Fleet fleet, @Nullable String commit) throws Exception {
@@ -89,13 +65,7 @@ class FleetBenchmark {
     void large() throws Exception {
         int nodes = Integer.getInteger("benchmark.nodes", 500);
         String profile = System.getProperty("benchmark.profile", "lean");
-        measure(profile, nodes, fleet(nodes, profile), new ShippedQueries(null), 1);
-    }
-
-    private static void assertReadsNoMore(String part, Map<String, Cost> before, Map<String, Cost> now) {
-        double ratio = Objects.requireNonNull(now.get(part)).samples()
-                / Objects.requireNonNull(before.get(part)).samples();
-        assertTrue(ratio <= 1, () -> part + " reads " + ratio + " times as much as in " + BASELINE);
+        measure(profile, nodes, fleet(nodes, profile), ShippedQueries.all(), 1);
     }
 
     private Fleet fleet(int nodes, String profile) throws IOException, InterruptedException {

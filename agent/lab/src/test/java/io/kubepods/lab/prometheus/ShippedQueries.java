@@ -3,6 +3,7 @@ package io.kubepods.lab.prometheus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.Repository;
+import io.kubepods.agent.support.Rules;
 import io.kubepods.dashboards.Dashboard;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -19,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** The queries of one version's rules and dashboards, as Prometheus and Grafana would run them. Times are in seconds. */
+/** The queries of our rules and dashboards, as Prometheus and Grafana would run them. Times are in seconds. */
 final class ShippedQueries {
     static final long SCRAPE_INTERVAL = 15;
     static final String RULES = "rules";
@@ -53,25 +54,27 @@ final class ShippedQueries {
     private final Map<String, Long> readOfAllNodes = new HashMap<>();
     private final Map<String, Long> readOfOneNode = new HashMap<>();
 
-    /** @param commit null for the files as they are now */
-    ShippedQueries(@Nullable String commit) throws IOException, InterruptedException {
-        new YAMLMapper()
-                .readTree(read(commit, "deploy/rules/kubepods-exporter.rules.yaml"))
-                .path("groups")
-                .forEach(this::addGroup);
-        for (Dashboard dashboard : Dashboard.all()) {
-            addDashboard(new ObjectMapper().readTree(read(commit, "dashboards/" + dashboard.file())));
-        }
-    }
-
     private ShippedQueries() {}
 
-    /** The variables and the open panels of the cluster's dashboard. */
+    static ShippedQueries all() throws IOException, InterruptedException {
+        ShippedQueries queries = new ShippedQueries();
+        new YAMLMapper().readTree(Rules.FILE).path("groups").forEach(queries::addGroup);
+        for (Dashboard dashboard : Dashboard.all()) {
+            queries.addDashboard(new ObjectMapper().readTree(read(null, "dashboards/" + dashboard.file())));
+        }
+        return queries;
+    }
+
+    /**
+     * The variables and the open panels of the cluster's dashboard.
+     *
+     * @param commit null for the file as it is now
+     */
     static ShippedQueries ofFirstScreen(@Nullable String commit) throws IOException, InterruptedException {
         JsonNode dashboard = new ObjectMapper().readTree(read(commit, "dashboards/kubepods-cluster.json"));
         dashboard.withArray("panels").removeIf(panel -> panel.has("panels"));
         ShippedQueries queries = new ShippedQueries();
-        queries.intervals.putAll(new ShippedQueries(commit).intervals);
+        queries.intervals.putAll(all().intervals);
         queries.addDashboard(dashboard);
         queries.noteHistory("kubepods_pod_info", 0); // the benchmark counts the pods by it
         return queries;
