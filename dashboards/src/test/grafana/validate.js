@@ -5,7 +5,7 @@ import fs from 'node:fs';
 
 const VERSIONS = ['11.0.0', '12.0.0', '12.4.11', '13.2.3'];
 const DASHBOARDS = '../../../';
-const PANELS = { stat: 'Stat', table: 'Table', timeseries: 'TimeSeries' };
+const PANELS = { bargauge: 'BarGauge', stat: 'Stat', table: 'Table', timeseries: 'TimeSeries' };
 const CHECKED = 'node_modules/dashboards.ts';
 
 const lines = [
@@ -37,7 +37,7 @@ for (const file of fs.readdirSync(DASHBOARDS).filter(name => name.endsWith('.jso
     check('Panel', panel, where);
     check(`${panel.type}.Options`, panel.options, where);
     panel.targets.forEach(target => check('Dataquery', target, where));
-    if (panel.type !== 'stat') { // which has no settings for fields
+    if (!['bargauge', 'stat'].includes(panel.type)) { // which have no settings for fields
       check(`${panel.type}.FieldConfig`, panel.fieldConfig.defaults.custom ?? {}, where);
       for (const { id, value } of panel.fieldConfig.overrides.flatMap(override => override.properties)) {
         if (id.startsWith('custom.')) check(`${panel.type}.FieldConfig`, { [id.slice(7)]: value }, where);

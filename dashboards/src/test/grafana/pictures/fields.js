@@ -6,7 +6,8 @@ import { lastValueFrom } from 'rxjs';
 const OF_NUMBERS = ['unit', 'decimals', 'min', 'max'];
 const STANDARD = [...OF_NUMBERS, 'color', 'thresholds', 'mappings', 'links', 'noValue'];
 const OF_TABLES = ['align', 'cellOptions', 'minWidth', 'width', 'wrapText'];
-const OF_GRAPHS = ['axisPlacement', 'axisSoftMax', 'drawStyle', 'fillOpacity', 'lineStyle', 'lineWidth', 'pointSize', 'showPoints', 'spanNulls', 'stacking'];
+const OF_AXES = ['axisGridShow', 'axisPlacement', 'axisSoftMax', 'scaleDistribution'];
+const OF_LINES = ['drawStyle', 'fillOpacity', 'gradientMode', 'hideFrom', 'lineStyle', 'lineWidth', 'pointSize', 'showPoints', 'spanNulls', 'stacking'];
 
 const setting = (path, isCustom) => ({
   id: isCustom ? `custom.${path}` : path,
@@ -19,13 +20,13 @@ const setting = (path, isCustom) => ({
 
 const registry = new FieldConfigOptionsRegistry(() => [
   ...STANDARD.map(path => setting(path, false)),
-  ...[...OF_TABLES, ...OF_GRAPHS].map(path => setting(path, true)),
+  ...[...OF_TABLES, ...OF_AXES, ...OF_LINES].map(path => setting(path, true)),
 ]);
 
 export async function prepare(panel, frames, theme) {
   checkSettings(panel.fieldConfig);
   const data = applyFieldOverrides({
-    data: frames.length === 0 ? [] : await transform(panel.transformations ?? [], frames),
+    data: await transform(panel.transformations ?? [], frames),
     fieldConfig: panel.fieldConfig,
     fieldConfigRegistry: registry,
     replaceVariables: text => text,

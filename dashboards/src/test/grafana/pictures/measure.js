@@ -30,7 +30,7 @@ export function faults() {
     const grid = panel.querySelector('[role=grid]');
     const found = error ? [`cannot be drawn: ${error.textContent}`] : grid ? faultsOfTable(grid, JSON.parse(panel.dataset.sentences)) : [];
     const title = panel.querySelector('h2');
-    if (title.scrollWidth > title.clientWidth || isCut(title)) {
+    if (title && (title.scrollWidth > title.clientWidth || isCut(title))) {
       found.push('cuts its title');
     }
     return found.map(fault => `${panel.dataset.panel}: ${fault}`);
@@ -66,6 +66,9 @@ function isCut(cell) {
 const fits = (inner, outer) =>
   [inner.left - outer.left, outer.right - inner.right, inner.top - outer.top, outer.bottom - inner.bottom].every(room => room > -0.5);
 
+/** Returns the colour of each tile and bar, by its text. */
+export const colors = () => Object.fromEntries([...document.querySelectorAll('[data-color]')].map(({ dataset }) => [dataset.text, dataset.color]));
+
 /** Returns the rows of tables, and the texts of other panels, that are fully visible without scrolling. */
 export function firstScreen() {
   return panels().flatMap(panel => {
@@ -75,7 +78,7 @@ export function firstScreen() {
       .map(row => [...row.querySelectorAll('[role=gridcell]')])
       .filter(cells => cells.length > 0 && cells.every(isVisible))
       .map(cells => cells.map(cell => cell.textContent + (isCut(cell) ? '…' : '')).join(' | '));
-    const texts = [...panel.querySelectorAll('[data-text]')].filter(isVisible).map(text => `${panel.dataset.panel}: ${text.textContent}`);
+    const texts = [...panel.querySelectorAll('[data-text]')].filter(isVisible).map(text => text.dataset.text);
     const legend = [...panel.querySelectorAll('li button, td button')].filter(name => name.textContent && isVisible(name)).map(name => `${panel.dataset.panel}: ${name.textContent.trim()}`);
     return [...rows, ...texts, ...legend];
   });

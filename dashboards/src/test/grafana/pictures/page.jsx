@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import 'uplot/dist/uPlot.min.css';
 import { prepare } from './fields.js';
-import { drawn, faults, firstScreen } from './measure.js';
+import { colors, drawn, faults, firstScreen } from './measure.js';
 import { Panel } from './panels.jsx';
 import { Prometheus } from './prometheus.js';
 
@@ -17,28 +17,29 @@ const MARGIN = 16;
 
 const LONG_POD = 'recommendation-model-worker-84c7b5d9f6-wqm2d8';
 
-const theme = createTheme({ colors: { mode: 'dark' } });
 const root = createRoot(document.getElementById('dashboard'));
 let drawings = 0;
 
 /**
  * @param view.from, view.to in seconds
+ * @param view.light true for the light theme
  * @param view.unfolded true to open all rows
  * @param view.crowded true to give each pod a name of 45 characters, and each series a cluster
  */
 window.draw = (dashboard, view) => {
   window.seen = null;
-  show(dashboard, view).then(seen => (window.seen = seen), error => (window.seen = { faults: [error.stack], firstScreen: [], height: 0 }));
+  show(dashboard, view).then(seen => (window.seen = seen), error => (window.seen = { faults: [error.stack], firstScreen: [], colors: {}, height: 0 }));
 };
 
 async function show(dashboard, view) {
+  const theme = createTheme({ colors: { mode: view.light ? 'light' : 'dark' } });
   const prometheus = new Prometheus({ ...view, relabel: view.crowded ? crowded() : labels => labels });
   await prometheus.loadHidden(dashboard.templating.list);
   const from = dateTime(1000 * view.from);
   const to = dateTime(1000 * view.to);
   const shared = { timeRange: { from, to, raw: { from, to } }, marks: await marks(dashboard, prometheus) };
   const panels = view.unfolded ? unfold(dashboard.panels) : dashboard.panels;
-  const loaded = await Promise.all(panels.map(panel => load(panel, prometheus)));
+  const loaded = await Promise.all(panels.map(panel => load(panel, prometheus, theme)));
   flushSync(() => root.render(
     <ThemeContext.Provider value={theme}>
       <GlobalStyles />
@@ -47,7 +48,7 @@ async function show(dashboard, view) {
     </ThemeContext.Provider>));
   await drawn();
   const height = LINE * Math.max(...panels.map(({ gridPos }) => gridPos.y + gridPos.h));
-  return { faults: faults(), firstScreen: firstScreen(), height };
+  return { faults: faults(), firstScreen: firstScreen(), colors: colors(), height };
 }
 
 /** Different pods keep different names, so that their rows are not merged. */
@@ -79,7 +80,7 @@ function unfold(panels) {
   });
 }
 
-async function load(json, prometheus) {
+async function load(json, prometheus, theme) {
   const panel = { ...json, title: prometheus.interpolate(json.title) };
   try {
     return { panel, frames: panel.type === 'row' ? [] : await prepare(panel, await prometheus.frames(panel, place(panel.gridPos).width), theme) };

@@ -13,11 +13,14 @@ export class Prometheus {
   async frames(panel, width) {
     const step = this.step(panel.maxDataPoints ?? width, panel.interval);
     const results = await Promise.all(panel.targets.map(target => this.query(target, step)));
-    const severalAnswer = results.filter(result => result.length > 0).length > 1;
-    return panel.targets.flatMap((target, i) =>
-      target.format === 'table'
-        ? table(target, results[i], severalAnswer)
-        : results[i].map(series => timeSeries(target, series, step)));
+    // A query without a result still has a frame, without fields. Only a table with several queries gets columns for it.
+    const isOneOfSeveral = panel.targets.length > 1;
+    return panel.targets.flatMap((target, i) => {
+      if (target.format === 'table' && (isOneOfSeveral || results[i].length > 0)) {
+        return table(target, results[i], isOneOfSeveral);
+      }
+      return results[i].length > 0 ? results[i].map(series => timeSeries(target, series, step)) : { refId: target.refId, fields: [], length: 0 };
+    });
   }
 
   /** Gives each hidden variable its value All: the results of its query, as a pattern. */
@@ -62,18 +65,15 @@ export class Prometheus {
   }
 }
 
-function table(target, result, severalAnswer) {
-  if (result.length === 0) {
-    return [];
-  }
+function table(target, result, isOneOfSeveral) {
   const labels = [...new Set(result.flatMap(series => Object.keys(series.labels)))].sort();
   const column = (name, type, valueOf) => ({ name, type, values: result.map(valueOf) });
   const fields = [
     column('Time', 'time', series => 1000 * series.values[0][0]),
     ...labels.map(label => column(label, 'string', series => series.labels[label] ?? '')),
-    column(severalAnswer ? `Value #${target.refId}` : 'Value', 'number', series => Number(series.values[0][1])),
+    column(isOneOfSeveral ? `Value #${target.refId}` : 'Value', 'number', series => Number(series.values[0][1].replace('Inf', 'Infinity'))),
   ];
-  return [toDataFrame({ refId: target.refId, fields })];
+  return toDataFrame({ refId: target.refId, fields });
 }
 
 function timeSeries(target, { labels, values }, step) {
