@@ -14,16 +14,17 @@ final class AgentDashboard {
 
     private static final Stat COUNT = Stat.of(
             "Agents",
-            Unit.COUNT,
             "Agents that answer scrapes. There should be one for each node of the cluster.",
-            "count(kubepods_agent_build_info{@}) or vector(0)");
+            Tile.of("", Unit.COUNT, "count(kubepods_agent_build_info{@}) or vector(0)"));
 
     private static final Stat DOWN = Stat.of(
-                    "Not answering",
-                    Unit.COUNT,
-                    "Agents that Prometheus fails to scrape. Their nodes are missing from all dashboards, so look at the logs of their pods.",
-                    "sum(up{@} == bool 0\nand on (@node, job) last_over_time(kubepods_agent_build_info{@}[$__range]))")
-            .warnFrom(1);
+            "Not answering",
+            "Agents that Prometheus fails to scrape. Their nodes are missing from all dashboards, so look at the logs of their pods.",
+            Tile.of(
+                            "",
+                            Unit.COUNT,
+                            "sum(up{@} == bool 0\nand on (@node, job) last_over_time(kubepods_agent_build_info{@}[$__range]))")
+                    .colors(Tile.GREY, 1, Tile.ORANGE));
 
     private static final Graph CPU = ofHighest(
             "CPU of an agent",

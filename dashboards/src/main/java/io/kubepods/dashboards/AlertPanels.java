@@ -7,31 +7,40 @@ import static io.kubepods.dashboards.Column.NODE;
 import static io.kubepods.dashboards.Column.POD;
 import static io.kubepods.dashboards.Column.SEVERITY;
 import static io.kubepods.dashboards.Column.WORKLOAD;
+import static io.kubepods.dashboards.Column.hiddenLabel;
 import static io.kubepods.dashboards.Column.label;
-import static io.kubepods.dashboards.Column.value;
 
-/** The tables of firing alerts. ALERTS lacks an alert's value, so the value to set comes from the agents' gauges. */
+import java.util.ArrayList;
+import java.util.List;
+
+/** The tables and counts of firing alerts. ALERTS lacks an alert's value, so the value to set comes from the agents' gauges. */
 final class AlertPanels {
     private static final String FIRING = "alertstate=\"firing\", alertname=~\"Kubepods.*\"";
     private static final String IN_NAMESPACE =
             "ALERTS{cluster=~\"$cluster\", namespace=~\"$namespace\", " + FIRING + "}";
     private static final String SAME_FIX = "(cluster, namespace, workload, container, setting, limit, request)";
 
-    private static final Column ALERT = label("Alert", "alertname", 245);
-    private static final Column SETTING = label("Set", "setting", 135).growingFrom(135);
+    private static final Column ALERT = label("Alert", "alertname", 185).replacing("^Kubepods(.*)$", "$1");
+
+    /** Both counts are grey at 0, because a store without our rules has no alerts either. */
+    static final Tile COUNT = count("Open alerts", IN_NAMESPACE);
+
+    static final Tile AGENTS_DOWN = count(
+            "Agents down",
+            "ALERTS{cluster=~\"$cluster\", alertstate=\"firing\", alertname=~\"KubepodsAgent(Down|Missing)\"}");
 
     /** Grafana shares the width equally, and then widens columns to their minimum. Different minimums would push the last column out. */
     static final Table OF_CLUSTER = table(
             IN_NAMESPACE,
-            SEVERITY,
-            ALERT,
-            CLUSTER,
-            NAMESPACE.growingFrom(100),
-            WORKLOAD.growingFrom(100),
-            POD.growingFrom(100),
-            NODE.growingFrom(100),
-            CONTAINER.growingFrom(100),
-            SETTING.growingFrom(100));
+            List.of(
+                    SEVERITY,
+                    ALERT,
+                    CLUSTER,
+                    NAMESPACE.growingFrom(85),
+                    WORKLOAD.growingFrom(85),
+                    POD.growingFrom(85),
+                    CONTAINER.growingFrom(85)),
+            NODE.growingFrom(85));
 
     /**
      * The workloads of the selected pods. A pod that lived only briefly has no kubepods_pod_info. As part of the table's query, this would be too
@@ -47,13 +56,8 @@ final class AlertPanels {
             """
         ALERTS{@, %1$s}
         or ALERTS{cluster=~"$cluster", namespace=~"$namespace", workload=~"$owners", workload!="", %1$s}""".formatted(FIRING),
-            SEVERITY,
-            ALERT,
-            WORKLOAD.growingFrom(130),
-            CONTAINER,
-            label("Limit", "limit", 80),
-            SETTING,
-            label("And", "also", 135).growingFrom(135));
+            List.of(SEVERITY, ALERT, WORKLOAD.growingFrom(80), CONTAINER.growingFrom(80)),
+            label("Same for", "also", 80).replacing("^.*(limit|request)s\\..*$", "$1"));
 
     static final Table OF_AGENTS = Table.ofLabels(
                     "Open alerts about agents",
@@ -67,23 +71,36 @@ final class AlertPanels {
 
     private AlertPanels() {}
 
-    private static Table table(String alerts, Column... labels) {
-        String withValue = "max by (" + Column.sources(labels) + ") (\n" + IN_NAMESPACE + "\n* on " + SAME_FIX
-                + " group_left ()\n(%s))";
+    private static Tile count(String name, String alerts) {
+        return Tile.of(name, Unit.COUNT, "count(" + alerts + ")").orZero().colors(Tile.GREY, 1, Tile.ORANGE);
+    }
+
+    /** "What to change" stands between the first columns and the last one. */
+    private static Table table(String alerts, List<Column> first, Column last) {
+        List<Column> labels = new ArrayList<>(first);
+        labels.addAll(List.of(last, hiddenLabel("setting"), hiddenLabel("limit"), hiddenLabel("request")));
+        String by = Column.sources(labels.toArray(Column[]::new));
+        // Grafana gives a table with several queries headers even without a result, so this one always has a row.
+        String rows = """
+        group by (%s, change) (
+        %s)
+        or on () label_replace(vector(1), "alertname", "%s", "", "")""".formatted(by, ChangeColumn.withLabel(alerts), EmptyText.NO_ALERT.text);
+        String withValue = "max by (%s) (\n%s\n* on %s group_left ()\n".formatted(by, IN_NAMESPACE, SAME_FIX);
         String memory = "max by %s (last_over_time(kubepods_alert_recommended_bytes[30m]))".formatted(SAME_FIX);
         // The limit of a noisy neighbour has no label pod. Its lowest value counts.
         String cpu = """
         max by %1$s (last_over_time(kubepods_alert_recommended_cores{pod!=""}[30m]))
         or min by %1$s (last_over_time(kubepods_alert_recommended_cores[30m]))""".formatted(SAME_FIX);
-        return Table.ofLabels(
+        Column mebibytes = Column.hidden("Mebibytes", Unit.MEBIBYTES.convert(withValue + memory + ")"));
+        // In VictoriaMetrics, round would turn +Inf into NaN.
+        Column millicores = Column.hidden("Millicores", "floor(0.5 + 1000 * " + withValue + "(" + cpu + ")))");
+        labels.add(first.size(), ChangeColumn.of(mebibytes, millicores));
+        return Table.of(
                         "Open alerts. For the whole fix, run kubectl kubepods explain",
                         "The alerts that fire now, with the field and the value to set. `kubectl kubepods explain POD -n NAMESPACE` adds the cause, and what else must change, such as a request, a runtime's option or an autoscaler's target.",
-                        alerts,
-                        labels)
-                .plus(
-                        value("To memory", Unit.MEBIBYTES, withValue.formatted(memory)),
-                        value("To CPU", Unit.MILLICORES, withValue.formatted(cpu))
-                                .width(80))
+                        labels.toArray(Column[]::new))
+                .plus(ChangeColumn.LABEL, Column.hidden("Rows", rows), mebibytes, millicores)
+                .sorted(Table.Order.BY_FIRST_COLUMN)
                 .ifEmpty(EmptyText.NO_ALERT);
     }
 }

@@ -1,10 +1,14 @@
 package io.kubepods.dashboards;
 
 import static io.kubepods.dashboards.Column.CLUSTER;
+import static io.kubepods.dashboards.Column.CONTAINER;
 import static io.kubepods.dashboards.Column.KIND;
 import static io.kubepods.dashboards.Column.NAMESPACE;
+import static io.kubepods.dashboards.Column.POD;
+import static io.kubepods.dashboards.Column.SEVERITY;
 import static io.kubepods.dashboards.Column.WORKLOAD;
 import static io.kubepods.dashboards.Column.value;
+import static io.kubepods.dashboards.Graph.POD_NAME;
 import static io.kubepods.dashboards.Graph.line;
 
 import io.kubepods.dashboards.Dashboard.Row;
@@ -12,32 +16,76 @@ import java.util.List;
 
 /** The alerts of the cluster, and its worst pods. */
 final class ClusterDashboard {
-    private static final String POD_NAME = "{{pod}} in {{namespace}}";
+    private static final Graph.Line RATIO = line(POD_NAME, "kubepods_container_cpu_throttle_ratio{@}");
+    private static final Graph.Line RATIO_BY_POD =
+            line("by the pod's limit: " + POD_NAME, "kubepods_container_cpu_throttle_ratio_by_pod{@}");
+    private static final Graph.Line BY_LIMIT = line(POD_NAME, "kubepods_container_cpu_throttle_delay_seconds{@}");
+    private static final Graph.Line BY_OTHERS =
+            line("by others: " + POD_NAME, "kubepods_container_cpu_contention_delay_seconds{@}");
+    private static final Graph.Line UNRECLAIMABLE =
+            line(POD_NAME, "kubepods_container_memory_unreclaimable_max_ratio{@}");
+    private static final Graph.Line WORKING_SET = line(
+            POD_NAME, "kubepods_container_memory_working_set_bytes{@}\n/ kubepods_container_memory_limit_bytes{@}");
 
-    private static final WorstPods THROTTLED = WorstPods.of(
-            "throttled",
+    private static final WorstPods THROTTLED = WorstPods.of("throttled", RATIO, RATIO_BY_POD);
+    private static final WorstPods DELAYED = WorstPods.of("delayed", BY_LIMIT, BY_OTHERS);
+    private static final WorstPods FULL = WorstPods.of("full", UNRECLAIMABLE);
+
+    /** Grafana loads variables even if their row is folded, and one for peaks reads the whole range. So these peaks are those of {@link #FULL}. */
+    private static final WorstPods LARGE =
+            new WorstPods(WorstPods.of("working_set", WORKING_SET).now(), FULL.peak());
+
+    private static final Stat SUMMARY = Stat.of(
+            "",
+            "The alerts and the delay are those of now. The kills are those of the time range, in the 50 workloads with the most. Agents count in every namespace, after ten minutes without an answer. Alerts and agents stay at 0 if this data source does not run our alerting rules.",
+            AlertPanels.COUNT,
+            Tile.of(
+                            "OOM kills",
+                            Unit.COUNT,
+                            "sum(round(increase(kubepods_ooms_total{@, workload=~\"$killed|\"}[$__range])))")
+                    .orZero()
+                    .colors(Tile.GREEN, 1, Tile.RED),
+            SharedPanels.delay("Worst delay now", Tile.GREEN, BY_LIMIT.expression(), BY_OTHERS.expression()),
+            AlertPanels.AGENTS_DOWN);
+
+    private static final Graph THROTTLING = THROTTLED.graph(
             "Throttle ratio",
             Unit.SHARE,
             "The share of throttled periods. A high ratio alone does no harm.",
-            line(POD_NAME, "kubepods_container_cpu_throttle_ratio{@}"),
-            line("by the pod's limit: " + POD_NAME, "kubepods_container_cpu_throttle_ratio_by_pod{@}"));
+            RATIO,
+            RATIO_BY_POD);
 
-    private static final WorstPods DELAYED = WorstPods.of(
-            "delayed",
+    private static final Graph DELAY = DELAYED.graph(
             "Delay",
-            Unit.SECONDS,
-            "The delay by a CPU limit, or by other work. While a container does not catch up, the delay by its limit is an upper bound.",
-            line(POD_NAME, "kubepods_container_cpu_throttle_delay_seconds{@}"),
-            line("by others: " + POD_NAME, "kubepods_container_cpu_contention_delay_seconds{@}"));
+            Unit.DELAY,
+            "The delay by a CPU limit, or by other work." + SharedPanels.OVERLOAD,
+            BY_LIMIT,
+            BY_OTHERS);
 
-    private static final WorstPods FULL = WorstPods.of(
-            "full",
+    private static final Graph MEMORY = FULL.graph(
+            "Memory / limit, without page cache",
+            Unit.SHARE_OF_LIMIT,
+            "The memory that the kernel cannot free, as a share of the container's limit. It includes spikes between two scrapes. A kill at the limit is 100 %. A low value does not rule out thrashing.",
+            UNRECLAIMABLE);
+
+    private static final Graph WORKING_SETS = LARGE.graph(
             "Working set / limit",
-            Unit.SHARE,
-            "A container's working set as a share of its own limit. Page cache or a fixed heap can stay near the limit without harm.",
-            line(
-                    POD_NAME,
-                    "kubepods_container_memory_working_set_bytes{@}\n/ kubepods_container_memory_limit_bytes{@}"));
+            Unit.SHARE_OF_LIMIT,
+            "A container's working set as a share of its own limit. Page cache can keep it near the limit without harm, so the choice of peaks ignores page cache.",
+            WORKING_SET);
+
+    private static final Table PROBLEMS = Table.ofLabels(
+                    "Problems",
+                    "The current warnings and critical problems, even those without an alert. Click one to read what it means.",
+                    "kubepods_container_problem{@, severity!=\"info\"}",
+                    SEVERITY,
+                    SharedPanels.PROBLEM,
+                    SharedPanels.SUSPECTED,
+                    CLUSTER,
+                    NAMESPACE,
+                    POD,
+                    CONTAINER)
+            .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
 
     private static final Graph OOM_KILLS = SharedPanels.oomBars("namespace, workload", "{{workload}} in {{namespace}}")
             .ranking(Link.toWorkload("__field.labels.namespace", "__field.labels.workload"));
@@ -77,7 +125,7 @@ final class ClusterDashboard {
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-cluster",
             "kubepods / Cluster",
-            "Start here: the open alerts, throttling, working sets and OOM kills.",
+            "Start here: the open alerts, throttling, memory and OOM kills.",
             "now-1h",
             "5m",
             List.of(
@@ -87,20 +135,23 @@ final class ClusterDashboard {
                     THROTTLED.peak(),
                     FULL.now(),
                     FULL.peak(),
+                    LARGE.now(),
                     DELAYED.now(),
                     DELAYED.peak(),
                     SharedPanels.KILLED),
             List.of(),
             List.of(
-                    THROTTLED.graph().size(12, 7),
-                    FULL.graph().size(12, 7),
-                    DELAYED.graph().size(12, 6),
-                    OOM_KILLS.size(12, 6),
-                    AlertPanels.OF_CLUSTER.size(24, 7)),
+                    SUMMARY.size(5, 7),
+                    AlertPanels.OF_CLUSTER.size(19, 7),
+                    THROTTLING.size(12, 7),
+                    MEMORY.size(12, 7),
+                    DELAY.size(12, 6),
+                    OOM_KILLS.size(12, 6)),
             List.of(
-                    Row.of("Problems and terminations", SharedPanels.PROBLEMS.size(24, 12), SharedPanels.TERMINATIONS),
+                    Row.of("Problems and terminations", PROBLEMS.size(24, 12), SharedPanels.TERMINATIONS),
                     Row.of("Top ten workloads of the time range", MOST_THROTTLED.size(24, 12)),
-                    Row.of("Nodes", NODES)));
+                    Row.of("Nodes", NODES),
+                    Row.of("Working sets", WORKING_SETS.size(24, 8))));
 
     private ClusterDashboard() {}
 }

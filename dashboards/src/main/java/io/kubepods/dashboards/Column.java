@@ -1,6 +1,8 @@
 package io.kubepods.dashboards;
 
 import static io.kubepods.dashboards.GrafanaJson.object;
+import static io.kubepods.dashboards.Mapping.ofPattern;
+import static io.kubepods.dashboards.Mapping.text;
 
 import java.util.List;
 import java.util.Map;
@@ -14,8 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param source the name of the label, or the query
  * @param unit null for a label
  * @param field Grafana's settings of the column
+ * @param parts the columns whose cells this one joins with commas; usually none
  */
-record Column(String title, String source, @Nullable Unit unit, Map<String, Object> field) {
+record Column(String title, String source, @Nullable Unit unit, Map<String, Object> field, List<Column> parts) {
+    static final String NONE = "–";
+
     /** Pixels for 45 characters of a pod's or a node's name. */
     private static final int NAME = 390;
 
@@ -32,10 +37,8 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
     static final Column SEVERITY = label("Severity", "severity", 80)
             .colored(object("critical", object("color", "red"), "warning", object("color", "orange")));
 
-    private static final String NONE = "–";
-
     static Column label(String title, String label, int pixels) {
-        return new Column(title, label, null, object("custom.width", pixels, "noValue", NONE));
+        return new Column(title, label, null, object("custom.width", pixels, "noValue", NONE), List.of());
     }
 
     static Column value(String title, Unit unit, String expression) {
@@ -47,19 +50,23 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
         } else {
             // Grafana puts a space before every unit. So the table turns the number into text, and this adds the
             // suffix.
-            field.put("mappings", List.of(replace("^(-?\\d+)$", "$1" + suffix), replace("^.*$", NONE)));
+            field.put("mappings", List.of(ofPattern("^(-?\\d+)$", text("$1" + suffix)), ofPattern("^.*$", text(NONE))));
         }
-        return new Column(title, expression, unit, field);
+        return new Column(title, expression, unit, field, List.of());
     }
 
-    /** The query of a table that shows only labels. */
+    /** A query that only decides which rows are shown, or is a part of another column. */
     static Column hidden(String title, String expression) {
-        return new Column(title, expression, Unit.NUMBER, object());
+        return new Column(title, expression, Unit.NUMBER, object(), List.of());
     }
 
-    /** A mapping that replaces text. */
-    private static Object replace(String pattern, String text) {
-        return object("type", "regex", "options", object("pattern", pattern, "result", object("text", text)));
+    /** A label that only keeps rows apart, or is a part of another column. */
+    static Column hiddenLabel(String label) {
+        return new Column(label, label, null, object(), List.of());
+    }
+
+    static Column joined(String title, int pixels, Column... parts) {
+        return new Column(title, title, null, object("custom.width", pixels), List.of(parts));
     }
 
     /** The names of these labels, separated by commas. */
@@ -86,8 +93,9 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
         return unit != null;
     }
 
-    boolean isQuantity() {
-        return unit != null && !unit.quantitySuffix().isEmpty();
+    /** True if the table must turn it into text, because mappings by pattern ignore other values. */
+    boolean needsText() {
+        return !parts.isEmpty() || (unit != null && !unit.quantitySuffix().isEmpty());
     }
 
     String converted() {
@@ -95,7 +103,7 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
     }
 
     Column of(Rows rows) {
-        return new Column(title, rows.each(source), unit, field);
+        return new Column(title, rows.each(source), unit, field, parts);
     }
 
     Column link(Link link) {
@@ -103,24 +111,30 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
     }
 
     Column yesOrNo() {
-        return mapped(object("1", object("text", "yes"), "0", object("text", "no")));
+        return mapped(List.of(Mapping.ofValues(object("1", text("yes"), "0", text("no")))));
+    }
+
+    /** Replaces the text that matches. Links still get the whole value. */
+    Column replacing(String pattern, String replacement) {
+        return mapped(List.of(ofPattern(pattern, text(replacement))));
     }
 
     /** Gives each value a colour, and perhaps another text. */
     Column colored(Map<String, Object> byValue) {
-        return with("custom.cellOptions", object("type", "color-text"))
-                .with("color", object("mode", "fixed", "fixedColor", "text"))
-                .mapped(byValue);
+        return colored(List.of(Mapping.ofValues(byValue)));
     }
 
-    private Column mapped(Map<String, Object> byValue) {
-        return with("mappings", List.of(object("type", "value", "options", byValue)));
+    Column colored(List<Object> mappings) {
+        return with("custom.cellOptions", object("type", "color-text"))
+                .with("color", object("mode", "fixed", "fixedColor", "text"))
+                .mapped(mappings);
+    }
+
+    private Column mapped(List<Object> mappings) {
+        return with("mappings", mappings);
     }
 
     private Column with(String setting, Object value) {
-        Map<String, Object> changed = object();
-        changed.putAll(field);
-        changed.put(setting, value);
-        return new Column(title, source, unit, changed);
+        return new Column(title, source, unit, GrafanaJson.with(field, setting, value), parts);
     }
 }

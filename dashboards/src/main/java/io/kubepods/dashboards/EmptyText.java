@@ -8,7 +8,7 @@ public enum EmptyText {
     NONE_IN_LEAN("None", LEAN.needs),
     NONE_RECORDED("None", "Needs the profile lean or full, and the recording rules."),
     NO_OOM("None", "Works with every profile."),
-    NO_ALERT("No alert fires, or this data source does not run our alerting rules.", NO_OOM.needs);
+    NO_ALERT("No alert fires", "The data source must run our alerting rules. " + NO_OOM.needs);
 
     final String text;
 

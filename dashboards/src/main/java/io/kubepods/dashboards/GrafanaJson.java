@@ -165,6 +165,21 @@ public final class GrafanaJson {
         return object("matcher", object("id", matcher, "options", value), "properties", properties);
     }
 
+    static Object overrideOfQuery(int index, Map<String, Object> settings) {
+        return override("byFrameRefID", refId(index), settings);
+    }
+
+    static Object transformation(String id, Object options) {
+        return object("id", id, "options", options);
+    }
+
+    /** Returns a copy with one more setting. */
+    static Map<String, Object> with(Map<String, Object> settings, String key, Object value) {
+        Map<String, Object> copy = new LinkedHashMap<>(settings);
+        copy.put(key, value);
+        return copy;
+    }
+
     /** Keeps the given order. */
     static Map<String, Object> object(@Nullable Object... keysAndValues) {
         Map<String, Object> object = new LinkedHashMap<>();

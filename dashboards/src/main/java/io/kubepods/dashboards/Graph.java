@@ -22,6 +22,8 @@ record Graph(
         List<Link> links)
         implements Panel {
 
+    static final String POD_NAME = "{{pod}} in {{namespace}}";
+
     /** By default, Grafana asks for one point for each pixel. It rounds the end of the range down to that step, which hides the last minutes. */
     private static final int POINTS = 3_000;
 
@@ -36,14 +38,27 @@ record Graph(
         BARS
     }
 
-    /** Limits and requests look the same in all graphs. */
+    /** Lines with the same role look the same in all graphs. */
     enum Role {
         VALUE,
+
+        /** A thin line without an area. */
+        DETAIL,
+
+        /** One of the pods that make up a total. It links to its dashboard. */
+        POD,
+
+        /** A grey line that only the tooltip names. */
+        REPLICA,
         LIMIT,
         REQUEST
     }
 
-    record Line(String legend, String expression, Role role) {}
+    record Line(String legend, String expression, Role role) {
+        Line as(Role other) {
+            return new Line(legend, expression, other);
+        }
+    }
 
     static Graph of(String title, Unit unit, String description, Line... lines) {
         return new Graph(
@@ -113,34 +128,47 @@ record Graph(
         }
         json.put("fieldConfig", object("defaults", defaults(), "overrides", overrides()));
         json.put("options", object("legend", legend(), "tooltip", object("mode", "multi", "sort", "desc")));
+        if (lines.stream().anyMatch(line -> line.legend.endsWith(POD_NAME))) {
+            Object withoutHash = object("regex", "(.*)-[^aeiou-]{8,10}-([^aeiou-]{5} in .*)", "renamePattern", "$1…$2");
+            json.put("transformations", List.of(GrafanaJson.transformation("renameByRegex", withoutHash)));
+        }
         return json;
     }
 
     private Object legend() {
+        if (lines.stream().anyMatch(line -> line.role == Role.POD)) {
+            return legendTable("Max", "max");
+        }
         if (links.isEmpty()) {
             return object("displayMode", "list", "placement", "bottom", "showLegend", true, "calcs", List.of());
         }
+        return shape == Shape.BARS ? legendTable("Total", "sum") : legendTable("Last", "last", "max");
+    }
+
+    private static Object legendTable(String sortedBy, String... columns) {
         Map<String, Object> table = object("displayMode", "table", "placement", "right", "showLegend", true);
-        table.put("calcs", shape == Shape.BARS ? List.of("sum") : List.of("last", "max"));
-        table.put("sortBy", shape == Shape.BARS ? "Total" : "Last");
-        table.put("sortDesc", true);
+        table.putAll(object("calcs", List.of(columns), "sortBy", sortedBy, "sortDesc", true));
         return table;
     }
 
     private Object defaults() {
         Map<String, Object> custom = object("drawStyle", shape == Shape.BARS ? "bars" : "line");
         custom.put("lineWidth", shape == Shape.BARS ? 1 : 2);
-        custom.put("fillOpacity", shape == Shape.BARS ? 50 : 0);
+        custom.put("fillOpacity", shape == Shape.BARS ? 50 : 15);
+        custom.put("gradientMode", shape == Shape.BARS ? "none" : "opacity");
         custom.put("showPoints", shape == Shape.LINES ? "always" : "never");
         custom.put("pointSize", 3);
         custom.put("spanNulls", false);
         custom.put("stacking", object("mode", shape == Shape.BARS ? "normal" : "none", "group", "A"));
-        custom.put("axisSoftMax", unit.leastAxis);
+        custom.putAll(unit.axis());
         Map<String, Object> defaults = unit.settings();
         if (shape != Shape.BARS) {
             defaults.remove("decimals"); // the steps of an axis may be smaller
         }
-        defaults.putAll(object("min", 0, "noValue", empty.text, "color", object("mode", "palette-classic")));
+        if (unit != Unit.DELAY) {
+            defaults.put("min", 0);
+        }
+        defaults.putAll(object("noValue", empty.text, "color", object("mode", "palette-classic")));
         defaults.put("links", links.stream().map(Link::json).toList());
         defaults.put("custom", custom);
         return defaults;
@@ -151,7 +179,7 @@ record Graph(
         for (int i = 0; i < lines.size(); i++) {
             Map<String, Object> style = style(lines.get(i).role);
             if (!style.isEmpty()) {
-                overrides.add(GrafanaJson.override("byFrameRefID", GrafanaJson.refId(i), style));
+                overrides.add(GrafanaJson.overrideOfQuery(i, style));
             }
         }
         return overrides;
@@ -160,15 +188,22 @@ record Graph(
     private static Map<String, Object> style(Role role) {
         return switch (role) {
             case VALUE -> object();
-            case LIMIT -> dashed("red", 10);
-            case REQUEST -> dashed("gray", 4);
+            case DETAIL -> object("custom.fillOpacity", 0, "custom.lineWidth", 1);
+            case POD -> object("custom.fillOpacity", 0, "links", List.of(Link.POD_OF_LINE.json()));
+            case REPLICA -> faint("#8e8e9e", "custom.hideFrom", object("legend", true, "tooltip", false, "viz", false));
+            case LIMIT -> faint("red", "custom.lineStyle", dashes(10));
+            case REQUEST -> faint("gray", "custom.lineStyle", dashes(4));
         };
     }
 
-    private static Map<String, Object> dashed(String color, int length) {
-        Object dashes = object("fill", "dash", "dash", List.of(length, length));
-        return object(
-                "color", fixed(color), "custom.lineWidth", 1, "custom.lineStyle", dashes, "custom.showPoints", "never");
+    private static Map<String, Object> faint(String color, String setting, Object value) {
+        Map<String, Object> style = style(Role.DETAIL);
+        style.putAll(object("color", fixed(color), "custom.showPoints", "never", setting, value));
+        return style;
+    }
+
+    private static Object dashes(int length) {
+        return object("fill", "dash", "dash", List.of(length, length));
     }
 
     private static Object fixed(String color) {

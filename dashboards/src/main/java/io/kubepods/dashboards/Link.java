@@ -4,6 +4,8 @@ package io.kubepods.dashboards;
 record Link(String title, String url) {
     private static final String CHOICES = "?${datasource:queryparam}&${cluster:queryparam}&${__url_time_range}";
 
+    static final Link POD_OF_LINE = toPod("__field.labels.namespace", "__field.labels.pod");
+
     static Link toPod(String namespace, String pod) {
         return new Link("The pod's dashboard", inNamespace(namespace) + "&var-pod=${" + pod + "}");
     }

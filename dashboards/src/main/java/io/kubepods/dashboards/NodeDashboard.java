@@ -1,59 +1,87 @@
 package io.kubepods.dashboards;
 
+import static io.kubepods.dashboards.Column.CLUSTER;
+import static io.kubepods.dashboards.Column.CONTAINER;
+import static io.kubepods.dashboards.Column.NAMESPACE;
+import static io.kubepods.dashboards.Column.POD;
 import static io.kubepods.dashboards.Column.value;
 import static io.kubepods.dashboards.Graph.limit;
 import static io.kubepods.dashboards.Graph.line;
 import static io.kubepods.dashboards.Graph.request;
 
 import io.kubepods.dashboards.Dashboard.Row;
+import io.kubepods.dashboards.Graph.Role;
 import java.util.List;
 
-/** One node: the problems of its pods, how full it is, and which pods would have to go first. */
+/** One node: how full it is, which pods have filled it, their problems, and which pods would have to go first. */
 final class NodeDashboard {
     private static final String UNTIL_EVICTION =
             "min(kubepods_node_memory_until_eviction_bytes{@} or kubepods_node_memory_available_bytes{@})";
     private static final String POD_CPU = "rate(kubepods_pod_cpu_usage_seconds_total{@}[3m])";
+    private static final String POD_MEMORY = "kubepods_pod_memory_working_set_bytes{@}";
+    private static final String CPU_REQUESTS = "kubepods_node_cpu_requests_cores{@}";
+    private static final String CPU_CAPACITY = "kubepods_node_cpu_capacity_cores{@}";
+    private static final String MEMORY_REQUESTS = "kubepods_node_memory_requests_bytes{@}";
+    private static final String MEMORY_CAPACITY = "kubepods_node_memory_capacity_bytes{@}";
+    private static final String THREE_LARGEST = " At each time, the three largest pods have their own lines.";
 
     private static final Stat MEMORY_LEFT = Stat.of(
-                    "Left until eviction",
-                    Unit.BYTES,
-                    "Memory left before the kubelet evicts a pod, or before the memory is full if the kubelet never evicts. If"
-                            + " it is low, move the first pods of the eviction order to other nodes.",
-                    UNTIL_EVICTION)
-            .warnBelow(1 << 28);
+            "Left until eviction",
+            "Memory left before the kubelet evicts a pod, or before the memory is full if the kubelet never evicts. If"
+                    + " it is low, move the first pods of the eviction order to other nodes.",
+            Tile.of("", Unit.BYTES, UNTIL_EVICTION).colors(Tile.ORANGE, 1 << 28, Tile.GREEN));
 
     private static final Stat OOM_KILLS = Stat.of(
-                    "Killed processes",
-                    Unit.COUNT,
-                    "Processes that the kernel killed on this machine in the selected time range, inside and outside pods. If"
-                            + " no pod had an OOM, the system has too little memory: raise the kubelet's systemReserved.",
-                    "round(sum(increase(kubepods_node_oom_kills_total{@}[$__range])))")
-            .warnFrom(1);
+            "Killed processes",
+            "Processes that the kernel killed on this machine in the selected time range, inside and outside pods. If"
+                    + " no pod had an OOM, the system has too little memory: raise the kubelet's systemReserved.",
+            Tile.of("", Unit.COUNT, "round(sum(increase(kubepods_node_oom_kills_total{@}[$__range])))")
+                    .colors(Tile.GREEN, 1, Tile.RED));
 
-    private static final Graph MEMORY = Graph.of(
-                    "Memory",
-                    Unit.BYTES,
-                    "The kubelet evicts pods when nothing is left. It counts active page cache as used. If the pods use far more than"
-                            + " they request, raise their requests, so that fewer are scheduled here.",
-                    line(
-                            "used by pods",
-                            "max(" + Graph.peak("kubepods_slice_memory_usage_bytes{@, slice=\"kubepods\"}") + ")"),
-                    line("left until eviction", """
-        min(min_over_time(kubepods_node_memory_until_eviction_bytes{@}[$__rate_interval])
-          or min_over_time(kubepods_node_memory_available_bytes{@}[$__rate_interval]))"""),
-                    request("requests", "kubepods_node_memory_requests_bytes{@}"),
-                    limit("node", "kubepods_node_memory_capacity_bytes{@}"))
+    private static final Stat SHARES = Stat.of(
+                    "",
+                    "What the pods use and request now, as a share of the node. Their memory is the sum of their working sets.",
+                    share("CPU used", "blue", POD_CPU, CPU_CAPACITY),
+                    share("CPU requests", "purple", CPU_REQUESTS, CPU_CAPACITY),
+                    share("Memory used", "blue", POD_MEMORY, MEMORY_CAPACITY),
+                    share("Memory requests", "purple", MEMORY_REQUESTS, MEMORY_CAPACITY))
+            .as(Stat.Shape.BARS)
             .ifEmpty(EmptyText.LEAN);
+
+    /** A sum of each pod's peak would add up peaks from different times. */
+    private static final Graph MEMORY = Graph.of(
+            "Memory",
+            Unit.BYTES,
+            "The working sets of the pods, which include active page cache. The kubelet evicts pods when nothing is left. If the pods use"
+                    + " far more than they request, raise their requests, so that fewer are scheduled here."
+                    + THREE_LARGEST,
+            line("used by pods", "max_over_time(sum(" + POD_MEMORY + ")[$__rate_interval:30s])"),
+            line("left until eviction", """
+        min(min_over_time(kubepods_node_memory_until_eviction_bytes{@}[$__rate_interval])
+          or min_over_time(kubepods_node_memory_available_bytes{@}[$__rate_interval]))""").as(Role.DETAIL),
+            largest(Graph.peak(POD_MEMORY)),
+            request("requests", MEMORY_REQUESTS),
+            limit("node", MEMORY_CAPACITY));
 
     private static final Graph CPU = Graph.of(
                     "CPU",
                     Unit.CORES,
                     "If the pods use nearly all CPUs, they get time in proportion to their requests. The table of pods by CPU shows"
-                            + " which of them wait.",
+                            + " which of them wait." + THREE_LARGEST,
                     line("used by pods", "sum(" + POD_CPU + ")"),
-                    request("requests", "kubepods_node_cpu_requests_cores{@}"),
-                    limit("node", "kubepods_node_cpu_capacity_cores{@}"))
+                    largest(POD_CPU),
+                    request("requests", CPU_REQUESTS),
+                    limit("node", CPU_CAPACITY))
             .ifEmpty(EmptyText.LEAN);
+
+    private static final Table PROBLEMS = SharedPanels.problems(
+            "The warnings and critical problems, even those without an alert.",
+            "kubepods_container_problem{@, severity!=\"info\"}",
+            SharedPanels.PROBLEM,
+            CLUSTER,
+            NAMESPACE,
+            POD.growingFrom(390),
+            CONTAINER);
 
     private static final Table EVICTION_ORDER = Table.of(
                     Rows.PODS,
@@ -62,7 +90,7 @@ final class NodeDashboard {
                             + " priority first, then the largest excess first. To protect a pod, raise its priority, or its memory request"
                             + " to its working set.",
                     value("Rank", Unit.NUMBER, "kubepods_pod_eviction_rank{@}"),
-                    value("Working set", Unit.MEBIBYTES, "kubepods_pod_memory_working_set_bytes{@}"),
+                    value("Working set", Unit.MEBIBYTES, POD_MEMORY),
                     value("Request", Unit.MEBIBYTES, "kubepods_pod_memory_request_bytes{@}"),
                     value("Limit", Unit.MEBIBYTES, "kubepods_pod_memory_limit_bytes{@}"))
             .sorted(Table.Order.LOWEST_FIRST)
@@ -105,20 +133,31 @@ final class NodeDashboard {
     static final Dashboard DASHBOARD = new Dashboard(
             "kubepods-node",
             "kubepods / Node",
-            "One node: the problems of its pods, how full it is, and which pods are evicted first.",
+            "One node: how full it is, its largest pods, their problems, and which pods are evicted first.",
             "now-1h",
             "1m",
             List.of(Variable.CLUSTER, Variable.NODES.oneOf()),
             List.of(),
             List.of(
-                    SharedPanels.PROBLEMS.size(24, 11),
-                    MEMORY.size(9, 9),
-                    CPU.size(9, 9),
-                    MEMORY_LEFT.size(6, 4),
-                    OOM_KILLS.size(6, 5)),
+                    MEMORY_LEFT.size(5, 4),
+                    OOM_KILLS.size(5, 4),
+                    SHARES.size(14, 4),
+                    CPU.size(12, 9),
+                    MEMORY.size(12, 9),
+                    PROBLEMS.size(24, 7)),
             List.of(
                     Row.of("Who is evicted or killed first", EVICTION_ORDER, KILL_ORDER),
                     Row.of("Who uses the CPUs, and who waits", PODS_BY_CPU, WAITING.size(24, 8))));
 
     private NodeDashboard() {}
+
+    private static Tile share(String name, String color, String part, String capacity) {
+        return Tile.of(name, Unit.SHARE, "sum(" + part + ")\n/ sum(" + capacity + ")")
+                .color(color);
+    }
+
+    /** A node has few pods, so it needs no {@link WorstPods}. */
+    private static Graph.Line largest(String ofEachPod) {
+        return line(Graph.POD_NAME, "topk(3, " + ofEachPod + ")").as(Role.POD);
+    }
 }

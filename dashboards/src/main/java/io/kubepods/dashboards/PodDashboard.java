@@ -12,38 +12,66 @@ import static io.kubepods.dashboards.Graph.limit;
 import static io.kubepods.dashboards.Graph.line;
 import static io.kubepods.dashboards.Graph.peak;
 import static io.kubepods.dashboards.Graph.request;
+import static io.kubepods.dashboards.Mapping.text;
 
 import io.kubepods.dashboards.Dashboard.Row;
+import io.kubepods.dashboards.Graph.Role;
 import java.util.List;
 
-/** One pod, or the replicas of a workload. Each line shows the highest value of the selected pods. */
+/** One pod, or the replicas of a workload. A coloured line shows the highest value of the selected pods. */
 final class PodDashboard {
     private static final String WORKING_SET = "kubepods_container_memory_working_set_bytes{@}";
     private static final String CPU_USE = "rate(kubepods_container_cpu_usage_seconds_total{@}[3m])";
     private static final String RATIO = "kubepods_container_cpu_throttle_ratio{@}";
     private static final String RATIO_BY_POD = "kubepods_container_cpu_throttle_ratio_by_pod{@}";
-    private static final String MEMORY_PEAK = "kubepods_container_memory_working_set_max_bytes{@}";
-    private static final String MEMORY_LIMIT = "kubepods_container_memory_limit_bytes{@}";
-    private static final String ONLY_LEAN = " The profile essential has no requests.";
+    private static final String DELAY_BY_LIMIT = "kubepods_container_cpu_throttle_delay_seconds{@}";
+    private static final String DELAY_BY_OTHERS = "kubepods_container_cpu_contention_delay_seconds{@}";
+    private static final String HIGHEST_MEMORY = ofRange("kubepods_container_memory_unreclaimable_max_ratio{@}");
+    private static final String HIGHEST_RATIO = Query.both(ofRange(RATIO), ofRange(RATIO_BY_POD));
+    private static final String ABOUT_LINES =
+            " The coloured line is the highest replica. If the time range has 2 to 20, each has a grey line, which the tooltip names."
+                    + " The profile essential has no requests.";
+
+    /** The selected pods, if there are 2 to 20. The highest 20 of more would make uneven replicas look even. */
+    private static final Variable FEW_REPLICAS = Variable.hidden(
+            "replicas",
+            "pod",
+            "%1$s and on () (count(%1$s) > 1 <= 20)"
+                    .formatted("group by (pod) (last_over_time(kubepods_pod_info{@}[$__range]))"));
+
+    /** The delay is never green, because a container that works off a queue at its limit has none. */
+    private static final Stat SUMMARY = Stat.of(
+            "Kills and peaks in the time range",
+            "All kills of the selected pods, and the peaks of their worst container. Memory leaves out what the kernel can free, and needs a limit. A kill at the limit is 100 %. Throttling has no colour, because a high ratio alone does no harm.",
+            Tile.of("OOM kills", Unit.COUNT, """
+        sum(round(increase(kubepods_ooms_total{@}[$__range])))
+        or 0 * group(last_over_time(kubepods_pod_info{@}[$__range]))""").colors(Tile.GREEN, 1, Tile.RED),
+            Tile.of("Memory / limit", Unit.SHARE, "max(" + HIGHEST_MEMORY + ")")
+                    .colors(Tile.GREY, 0.995, Tile.RED), // whatever is rounded to 100 %
+            Tile.of("Throttled", Unit.SHARE, "max(" + HIGHEST_RATIO + ")").orZero(),
+            SharedPanels.delay("Delay", Tile.GREY, ofRange(DELAY_BY_LIMIT), ofRange(DELAY_BY_OTHERS)));
 
     private static final Graph MEMORY = Graph.of(
             "Working set",
             Unit.BYTES,
             "The working set of each container, and its peak of the last minute. If it rises to the limit again and again, the program may have a leak."
-                    + ONLY_LEAN,
+                    + ABOUT_LINES,
             line("{{container}}", highest(peakOfStep(WORKING_SET))),
-            line("{{container}} peak", highest(peakOfStep(MEMORY_PEAK))),
-            limit("{{container}} limit", highest(peak(MEMORY_LIMIT))),
-            request("{{container}} request", highest("kubepods_container_memory_request_bytes{@, init!=\"true\"}")));
+            line("{{container}} peak", highest(peakOfStep("kubepods_container_memory_working_set_max_bytes{@}")))
+                    .as(Role.DETAIL),
+            limit("{{container}} limit", highest(peak("kubepods_container_memory_limit_bytes{@}"))),
+            request("{{container}} request", highest("kubepods_container_memory_request_bytes{@, init!=\"true\"}")),
+            replicas(peakOfStep(WORKING_SET)));
 
     private static final Graph CPU = Graph.of(
             "CPU",
             Unit.MILLICORES,
             "The CPU use of each container. If the work comes in bursts, a container can be throttled far below its limit."
-                    + ONLY_LEAN,
+                    + ABOUT_LINES,
             line("{{container}}", highest(CPU_USE)),
             limit("{{container}} limit", highest("kubepods_container_cpu_limit_cores{@}")),
-            request("{{container}} request", highest("kubepods_container_cpu_request_cores{@, init!=\"true\"}")));
+            request("{{container}} request", highest("kubepods_container_cpu_request_cores{@, init!=\"true\"}")),
+            replicas(CPU_USE));
 
     private static final Graph THROTTLED = Graph.of(
                     "Throttle ratio",
@@ -55,31 +83,20 @@ final class PodDashboard {
 
     private static final Graph DELAY = Graph.of(
                     "Delay",
-                    Unit.SECONDS,
-                    "Estimates of the longest delay in the last minute. A delay by the limit needs a higher CPU limit, and one by other work a higher request. While a container does not catch up, the delay by its limit is an upper bound.",
-                    line(
-                            "{{container}} by its limit",
-                            highest(peak("kubepods_container_cpu_throttle_delay_seconds{@}"))),
-                    line(
-                            "{{container}} by others",
-                            highest(peak("kubepods_container_cpu_contention_delay_seconds{@}"))))
+                    Unit.DELAY,
+                    "Estimates of the longest delay in the last minute. A delay by the limit needs a higher CPU limit, and one by other work a higher request."
+                            + SharedPanels.OVERLOAD,
+                    line("{{container}} by its limit", highest(peak(DELAY_BY_LIMIT))),
+                    line("{{container}} by others", highest(peak(DELAY_BY_OTHERS))))
             .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
 
     private static final Graph OOM_KILLS = SharedPanels.oomBars("container, cause", "{{container}}: {{cause}}");
 
-    /** Without "> 0", VictoriaMetrics 1.79 also shows a severity that has just ended. */
-    private static final Table PROBLEMS = Table.of(
-                    "Problems in the time range",
-                    "What the agent has found, even without an alert. Click a problem to read what it means.",
-                    Column.SEVERITY,
-                    SharedPanels.PROBLEM,
-                    SharedPanels.SUSPECTED,
-                    CONTAINER,
-                    value("Reported now", Unit.NUMBER, """
-        max by (container, problem, severity, suspected) (kubepods_container_problem{@} > 0)
-        or on (container, problem)
-        max by (container, problem, severity, suspected) (0 * last_over_time(kubepods_container_problem{@}[$__range]))""").yesOrNo())
-            .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
+    private static final Table PROBLEMS = SharedPanels.problems(
+            "What the agent has found, even without an alert.",
+            "kubepods_container_problem{@}",
+            SharedPanels.PROBLEM.growingFrom(110),
+            CONTAINER.width(105));
 
     /** A node that was removed has no series up. */
     private static final Column AGENT = value("Agent", Unit.NUMBER, """
@@ -87,27 +104,22 @@ final class PodDashboard {
           last_over_time(kubepods_pod_info{@}[$__range])
             * on (@node, job) group_left () min by (@node, job) (up{@})
           or 2 * last_over_time(kubepods_pod_info{@}[$__range]))""")
-            .colored(object(
-                    "0", Stat.text("red", "down"), "1", Stat.text("text", "up"), "2", Stat.text("text", "gone")));
+            .colored(object("0", text("red", "down"), "1", text("text", "up"), "2", text("text", "gone")));
 
     private static final Table REPLICAS = Table.of(
                     "Replicas, and their peaks in the time range",
-                    "Each selected pod, with its node. Memory is the highest working set as a share of the container's limit. While the node's agent is down, this dashboard has no new data about the pod.",
+                    "Each selected pod, with its node. Memory is the highest share of a container's limit, without what the kernel can free. While the node's agent is down, this dashboard has no new data about the pod.",
                     CLUSTER,
-                    POD.link(Link.toPod("namespace", "__value.raw")),
-                    NODE.growingFrom(120),
-                    label("QoS", "qos_class", 100),
-                    AGENT.width(70),
-                    value("Memory", Unit.SHARE, """
-        max by (@node, pod) (
-          max_over_time(%s[$__range])
-          / max_over_time(%s[$__range]))""".formatted(MEMORY_PEAK, MEMORY_LIMIT))
+                    POD.link(Link.toPod("namespace", "__value.raw")).width(240).replacing("^.{3,}(.{25})$", "…$1"),
+                    NODE.growingFrom(90),
+                    label("QoS", "qos_class", 95),
+                    AGENT.width(65),
+                    value("Memory", Unit.SHARE, "max by (@node, pod) (" + HIGHEST_MEMORY + ")")
+                            .width(80),
+                    value("Throttled", Unit.SHARE, "max by (@node, pod) (\n" + HIGHEST_RATIO + ")")
                             .width(90),
-                    value("Throttled", Unit.SHARE, """
-                            max by (@node, pod) (
-                            max_over_time(%s[$__range])
-                            or label_replace(max_over_time(%s[$__range]), "limit", "pod", "", ""))""".formatted(RATIO, RATIO_BY_POD))
-                            .width(90))
+                    value("CPU now", Unit.MILLICORES, "sum by (@node, pod) (" + CPU_USE + ")")
+                            .width(85))
             .sorted(Table.Order.LOWEST_FIRST_THEN_HIGHEST);
 
     private static final Table CONTAINERS = Table.of(
@@ -174,6 +186,7 @@ final class PodDashboard {
                     Variable.WORKLOADS,
                     Variable.PODS,
                     AlertPanels.OWNERS,
+                    FEW_REPLICAS,
                     SharedPanels.KILLED),
             List.of(
                     new Dashboard.Mark(
@@ -184,14 +197,15 @@ final class PodDashboard {
                             "{{pod}}/{{container}}: {{cause}}",
                             "(kubepods_container_oom_last_timestamp_seconds{@}\nor kubepods_pod_unattributed_oom_last_timestamp_seconds{@})")),
             List.of(
-                    AlertPanels.OF_PODS.size(24, 4),
-                    CPU.size(6, 7),
-                    THROTTLED.size(6, 7),
-                    DELAY.size(6, 7),
-                    MEMORY.size(6, 7),
-                    PROBLEMS.size(18, 4),
-                    OOM_KILLS.size(6, 9),
-                    REPLICAS.size(18, 5)),
+                    SUMMARY.size(9, 4),
+                    AlertPanels.OF_PODS.size(15, 4),
+                    CPU.size(12, 6),
+                    MEMORY.size(12, 6),
+                    THROTTLED.size(8, 5),
+                    DELAY.size(8, 5),
+                    OOM_KILLS.size(8, 5),
+                    REPLICAS.size(15, 5),
+                    PROBLEMS.size(9, 5)),
             List.of(
                     Row.of("Containers and terminations", CONTAINERS, SharedPanels.TERMINATIONS),
                     Row.of("Memory", WHOLE_POD, MEMORY_BY_TYPE),
@@ -201,6 +215,16 @@ final class PodDashboard {
 
     private static String highest(String expression) {
         return "max by (container) (" + expression + ")";
+    }
+
+    private static String ofRange(String series) {
+        return "max_over_time(" + series + "[$__range])";
+    }
+
+    private static Graph.Line replicas(String expression) {
+        String ofFew = expression.replace("{@}", "{@, " + FEW_REPLICAS.matcher() + "}");
+        return line("{{container}} in {{pod}}", "max by (pod, container) (" + ofFew + ")")
+                .as(Role.REPLICA);
     }
 
     /** $__rate_interval would hide the drop after a kill. The part after "or" is for a step that has no scrape. */

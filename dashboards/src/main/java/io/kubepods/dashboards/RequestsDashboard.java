@@ -16,19 +16,20 @@ import java.util.List;
 final class RequestsDashboard {
 
     private static final Stat WRONG_QOS = Stat.of(
-                    "Wrong QoS class",
-                    Unit.COUNT,
-                    "Pods whose cgroup is in another QoS class than their status, on all nodes. Their limits or their eviction"
-                            + " order differ from what the API shows. Restart them.",
-                    "sum(kubepods_agent_pods_qos_mismatched{@})")
-            .warnFrom(1);
+            "Wrong QoS class",
+            "Pods whose cgroup is in another QoS class than their status, on all nodes. Their limits or their eviction"
+                    + " order differ from what the API shows. Restart them.",
+            Tile.of("", Unit.COUNT, "sum(kubepods_agent_pods_qos_mismatched{@})")
+                    .colors(Tile.GREY, 1, Tile.ORANGE));
 
     private static final Stat UNLIMITED = Stat.of(
                     "No memory limit",
-                    Unit.COUNT,
                     "Containers that can use all of the node's memory. If one of them leaks, other pods are evicted or killed too. Set"
                             + " a limit.",
-                    "count(kubepods_container_memory_working_set_bytes{@}\nunless kubepods_container_memory_limit_bytes{@})")
+                    Tile.of(
+                            "",
+                            Unit.COUNT,
+                            "count(kubepods_container_memory_working_set_bytes{@}\nunless kubepods_container_memory_limit_bytes{@})"))
             .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
 
     private static final Graph ALL_MEMORY = Graph.of(

@@ -7,29 +7,22 @@ import static io.kubepods.dashboards.Column.POD;
 import static io.kubepods.dashboards.Column.SEVERITY;
 import static io.kubepods.dashboards.Column.label;
 import static io.kubepods.dashboards.Column.value;
+import static io.kubepods.dashboards.GrafanaJson.object;
 import static io.kubepods.dashboards.Graph.line;
+
+import io.kubepods.measure.Thresholds;
 
 /** Panels and columns that several dashboards have. */
 final class SharedPanels {
-    static final Column SUSPECTED = label("Suspected", "suspected", 100);
+    static final Column SUSPECTED = label("Suspected", "suspected", 90);
     static final Column PROBLEM = problem("problem");
+
+    static final String OVERLOAD =
+            " While a server does not catch up, its delay is the time for which the limit has stopped it, within the last minute.";
 
     /** The graph names it four times, so more workloads could exceed the 16 KiB that VictoriaMetrics allows. */
     static final Variable KILLED = Variable.hidden(
             "killed", "workload", "topk(50, sum by (workload) (increase(kubepods_ooms_total{@}[$__range])) > 0)");
-
-    static final Table PROBLEMS = Table.ofLabels(
-                    "Problems",
-                    "The current warnings and critical problems, even those without an alert. Click one to read what it means.",
-                    "kubepods_container_problem{@, severity!=\"info\"}",
-                    SEVERITY,
-                    PROBLEM,
-                    SUSPECTED,
-                    CLUSTER,
-                    NAMESPACE,
-                    POD,
-                    CONTAINER)
-            .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
 
     static final Table TERMINATIONS = Table.of(
                     "Other abnormal terminations",
@@ -53,6 +46,35 @@ final class SharedPanels {
                 .link(new Link(
                         "The manual",
                         "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#${__value.raw}"));
+    }
+
+    /**
+     * The problems of the whole time range, with the current ones first. Without "> 0", VictoriaMetrics 1.79 also shows a severity that has just ended.
+     *
+     * @param subject the labels that say who has the problem
+     */
+    static Table problems(String description, String series, Column problem, Column... subject) {
+        String query = """
+        max by (%1$s, problem, severity, suspected) (%2$s > 0)
+        or on (%1$s, problem)
+        max by (%1$s, problem, severity, suspected) (0 * last_over_time(%2$s[$__range]))""".formatted(Column.sources(subject), series);
+        return Table.of(
+                        "Problems in the time range",
+                        description + " Click a problem to read what it means.",
+                        SEVERITY,
+                        problem,
+                        SUSPECTED)
+                .plus(subject)
+                .plus(value("Reported now", Unit.NUMBER, query).yesOrNo().width(115))
+                .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
+    }
+
+    /** The highest of two delays. It is orange from the default threshold of their alerts. */
+    static Tile delay(String name, String calmColor, String byLimit, String byOthers) {
+        return Tile.of(name, Unit.SECONDS, "max(" + Query.both(byLimit, byOthers) + ")")
+                .orZero()
+                .texts(object("0", Mapping.text("None")))
+                .colors(calmColor, Thresholds.DEFAULT.delay().toMillis() / 1e3, Tile.ORANGE);
     }
 
     /**

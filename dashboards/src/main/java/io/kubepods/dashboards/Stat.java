@@ -4,76 +4,47 @@ import static io.kubepods.dashboards.GrafanaJson.object;
 
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
-/**
- * One number. It has a colour only if it needs attention: green would say that all is fine.
- *
- * @param field Grafana's settings of the value
- */
-record Stat(
-        String title,
-        String description,
-        Size size,
-        Unit unit,
-        EmptyText empty,
-        String expression,
-        Map<String, Object> field)
+/** Large numbers. Grafana leaves out a tile whose query has no result. */
+record Stat(String title, String description, Size size, Shape shape, EmptyText empty, List<Tile> tiles)
         implements Panel {
-    static Stat of(String title, Unit unit, String description, String expression) {
-        return new Stat(title, description, new Size(8, 3), unit, EmptyText.ESSENTIAL, expression, unit.settings())
-                .colors(step("text", null));
+
+    enum Shape {
+        TILES,
+
+        /** A bar from 0 to 100 % for each tile. */
+        BARS
+    }
+
+    static Stat of(String title, String description, Tile... tiles) {
+        return new Stat(title, description, new Size(8, 3), Shape.TILES, EmptyText.ESSENTIAL, List.of(tiles));
     }
 
     Stat size(int width, int height) {
-        return new Stat(title, description, new Size(width, height), unit, empty, expression, field);
+        return new Stat(title, description, new Size(width, height), shape, empty, tiles);
     }
 
-    Stat warnFrom(double value) {
-        return colors(step("text", null), step("orange", value));
-    }
-
-    Stat warnBelow(double value) {
-        return colors(step("orange", null), step("text", value));
+    Stat as(Shape other) {
+        return new Stat(title, description, size, other, empty, tiles);
     }
 
     Stat ifEmpty(EmptyText text) {
-        return new Stat(title, description, size, unit, text, expression, field);
-    }
-
-    /** Shows a text for each value. */
-    Stat texts(Map<String, Object> byValue) {
-        return with("mappings", List.of(object("type", "value", "options", byValue)));
-    }
-
-    static Object text(String color, String text) {
-        return object("text", text, "color", color);
-    }
-
-    private Stat colors(Object... steps) {
-        return with("color", object("mode", "thresholds"))
-                .with("thresholds", object("mode", "absolute", "steps", List.of(steps)));
-    }
-
-    private static Object step(String color, @Nullable Double from) {
-        return object("color", color, "value", from);
-    }
-
-    private Stat with(String setting, Object value) {
-        Map<String, Object> changed = object();
-        changed.putAll(field);
-        changed.put(setting, value);
-        return new Stat(title, description, size, unit, empty, expression, changed);
+        return new Stat(title, description, size, shape, text, tiles);
     }
 
     @Override
     public List<Query> queries() {
-        return List.of(new Query("", expression));
+        return tiles.stream()
+                .map(tile -> new Query(tile.name(), tile.expression()))
+                .toList();
     }
 
     @Override
     public List<Query> targets() {
-        return List.of(new Query("", unit.convert(expression)));
+        return tiles.stream()
+                .map(tile -> new Query(tile.name(), tile.unit().convert(tile.expression())))
+                .toList();
     }
 
     @Override
@@ -83,11 +54,36 @@ record Stat(
 
     @Override
     public Map<String, Object> settings() {
-        Map<String, Object> options = object("colorMode", "value", "graphMode", "none", "justifyMode", "center");
-        options.put("textMode", "value");
-        options.put("text", object("valueSize", 16));
+        Map<String, Object> defaults = object("noValue", empty.text, "color", object("mode", "thresholds"));
+        defaults.put("thresholds", Tile.always(Tile.GREY));
+        if (shape == Shape.BARS) {
+            defaults.putAll(object("min", 0, "max", 1));
+        }
+        List<Object> overrides = IntStream.range(0, tiles.size())
+                .mapToObj(i -> GrafanaJson.overrideOfQuery(i, tiles.get(i).field()))
+                .toList();
+        Map<String, Object> options = shape == Shape.BARS ? barOptions() : tileOptions();
         options.put("reduceOptions", object("calcs", List.of("lastNotNull"), "fields", "", "values", false));
-        Object config = object("defaults", with("noValue", empty.text).field, "overrides", List.of());
-        return object("type", "stat", "fieldConfig", config, "options", options);
+        Map<String, Object> json = object("type", shape == Shape.BARS ? "bargauge" : "stat");
+        json.put("fieldConfig", object("defaults", defaults, "overrides", overrides));
+        json.put("options", options);
+        return json;
+    }
+
+    private Map<String, Object> tileOptions() {
+        Map<String, Object> options = object("colorMode", "background_solid", "graphMode", "none");
+        options.putAll(object("justifyMode", "center", "orientation", "auto", "wideLayout", false));
+        if (tiles.size() == 1) {
+            options.put("textMode", "value");
+        } else {
+            options.putAll(object("textMode", "value_and_name", "text", object("titleSize", 13, "valueSize", 36)));
+        }
+        return options;
+    }
+
+    private static Map<String, Object> barOptions() {
+        Map<String, Object> options = object("displayMode", "lcd", "orientation", "horizontal", "showUnfilled", true);
+        options.putAll(object("namePlacement", "left", "valueMode", "text", "text", object("valueSize", 18)));
+        return options;
     }
 }

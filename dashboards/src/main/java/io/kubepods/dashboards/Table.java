@@ -1,6 +1,7 @@
 package io.kubepods.dashboards;
 
 import static io.kubepods.dashboards.GrafanaJson.object;
+import static io.kubepods.dashboards.GrafanaJson.transformation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -100,13 +101,14 @@ record Table(String title, String description, Size size, EmptyText empty, List<
 
     private List<Object> transformations() {
         List<Object> steps = new ArrayList<>();
-        steps.add(step("merge", object()));
-        steps.add(step("organize", organize()));
+        steps.add(transformation("merge", object()));
+        steps.add(transformation("organize", organize()));
         if (values().size() > 1) {
-            steps.add(step("filterByValue", withTheFirstValue()));
+            steps.add(transformation("filterByValue", withTheFirstValue()));
         }
-        if (values().get(0).isHidden()) {
-            steps.add(step("organize", organize(object(values().get(0).title(), true), object(), object())));
+        columns.stream().filter(column -> !column.parts().isEmpty()).forEach(column -> steps.add(join(column)));
+        if (columns.stream().anyMatch(Column::isHidden)) {
+            steps.add(transformation("organize", withoutHidden()));
         }
         // Also before the order by value, so that equal rows keep their place after a refresh.
         columns.stream()
@@ -120,12 +122,12 @@ record Table(String title, String description, Size size, EmptyText empty, List<
         }
         steps.add(sortBy(
                 order == Order.BY_FIRST_COLUMN ? columns.get(0) : values().get(0), order == Order.HIGHEST_FIRST));
-        List<Map<String, Object>> quantities = columns.stream()
-                .filter(Column::isQuantity)
+        List<Map<String, Object>> texts = columns.stream()
+                .filter(Column::needsText)
                 .map(column -> object("targetField", column.title(), "destinationType", "string"))
                 .toList();
-        if (!quantities.isEmpty()) {
-            steps.add(step("convertFieldType", object("conversions", quantities)));
+        if (!texts.isEmpty()) {
+            steps.add(transformation("convertFieldType", object("conversions", texts)));
         }
         return steps;
     }
@@ -145,11 +147,31 @@ record Table(String title, String description, Size size, EmptyText empty, List<
         return organize(hidden, places, titles);
     }
 
+    private static Object join(Column column) {
+        List<String> parts = column.parts().stream().map(Column::title).toList();
+        Object reduce = object("reducer", "allValues", "include", parts);
+        return transformation("calculateField", object("mode", "reduceRow", "alias", column.title(), "reduce", reduce));
+    }
+
+    /** It orders the columns again, because Grafana puts a joined one last. */
+    private Object withoutHidden() {
+        Map<String, Object> hidden = object();
+        Map<String, Object> places = object();
+        for (Column column : columns) {
+            if (column.isHidden()) {
+                hidden.put(column.title(), true);
+            } else {
+                places.put(column.title(), places.size());
+            }
+        }
+        return organize(hidden, places, object());
+    }
+
     private static Object organize(Object hidden, Object places, Object titles) {
         return object("excludeByName", hidden, "indexByName", places, "renameByName", titles);
     }
 
-    /** The names that Grafana may give the column. It leaves out the query's letter if no other query has a result. */
+    /** The names that Grafana may give the column. It leaves out the query's letter if there is no other query. */
     private List<String> fieldsOf(Column column) {
         if (!column.isValue()) {
             return List.of(column.source());
@@ -160,15 +182,11 @@ record Table(String title, String description, Size size, EmptyText empty, List<
     }
 
     private Object withTheFirstValue() {
-        Object filter = object("fieldName", values().get(0).title(), "config", step("isNotNull", object()));
+        Object filter = object("fieldName", values().get(0).title(), "config", transformation("isNotNull", object()));
         return object("type", "include", "match", "any", "filters", List.of(filter));
     }
 
     private static Object sortBy(Column column, boolean isDescending) {
-        return step("sortBy", object("sort", List.of(object("field", column.title(), "desc", isDescending))));
-    }
-
-    private static Object step(String id, Object options) {
-        return object("id", id, "options", options);
+        return transformation("sortBy", object("sort", List.of(object("field", column.title(), "desc", isDescending))));
     }
 }

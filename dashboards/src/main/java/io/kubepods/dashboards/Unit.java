@@ -2,6 +2,7 @@ package io.kubepods.dashboards;
 
 import static io.kubepods.dashboards.GrafanaJson.object;
 
+import java.util.List;
 import java.util.Map;
 
 /** How a number is shown. Queries give base units: cores, bytes, seconds. */
@@ -10,7 +11,11 @@ enum Unit {
     COUNT("short", 2),
     NUMBER("none", 1),
     SHARE("percentunit", 0.1),
+    /** Its axis always reaches 100 %. */
+    SHARE_OF_LIMIT("percentunit", 1),
     SECONDS("s", 0.01),
+    /** Seconds on a logarithmic axis, because delays of 0.1 s and of a minute appear together. */
+    DELAY("s", 1),
     /** "3 minutes". */
     AGE("dtdurations", 60),
     PER_SECOND("cps", 1),
@@ -25,7 +30,7 @@ enum Unit {
     private final String id;
 
     /** Without it, Grafana gives a line of zeros an axis up to 100, which is 10000 % for a share. */
-    final double leastAxis;
+    private final double leastAxis;
 
     Unit(String id, double leastAxis) {
         this.id = id;
@@ -52,8 +57,20 @@ enum Unit {
     /** Grafana's settings of a field. */
     Map<String, Object> settings() {
         return switch (this) {
-            case COUNT, SHARE, AGE, MILLICORES -> object("unit", id, "decimals", 0);
+            case COUNT, SHARE, SHARE_OF_LIMIT, AGE, MILLICORES -> object("unit", id, "decimals", 0);
+            // The top of the axis would read "1.67 mins".
+            case DELAY ->
+                object("unit", id, "mappings", List.of(Mapping.ofValues(object("100", Mapping.text("100 s")))));
             default -> object("unit", id);
         };
+    }
+
+    /** Grafana's settings of a graph's axis. */
+    Map<String, Object> axis() {
+        Map<String, Object> axis = object("axisSoftMax", leastAxis);
+        if (this == DELAY) {
+            axis.putAll(object("scaleDistribution", object("type", "log", "log", 10), "axisGridShow", false));
+        }
+        return axis;
     }
 }

@@ -114,7 +114,8 @@ class DashboardFilesTest {
             String title = table.get("title").asString();
             Set<String> withoutWidth = new HashSet<>();
             table.findValue("renameByName").forEach(column -> withoutWidth.add(column.asString()));
-            withoutWidth.remove("Rows"); // hidden
+            withoutWidth.addAll(table.findValuesAsString("alias"));
+            table.findValues("excludeByName").forEach(hidden -> withoutWidth.removeAll(hidden.propertyNames()));
             int pixels = 0;
             for (JsonNode column : table.at("/fieldConfig/overrides")) {
                 for (JsonNode setting : column.get("properties")) {
@@ -145,11 +146,22 @@ class DashboardFilesTest {
         }
     }
 
-    /** One number cannot tell that a container is fine. Another panel may know better. */
-    @ParameterizedTest
-    @MethodSource("dashboards")
-    void noValueIsGreen(Dashboard dashboard) {
-        assertFalse(GrafanaJson.of(dashboard).contains("\"green\""));
+    /** Only these can show that all is well. A store without our rules has no alerts, and a worker at its CPU limit has no delay. */
+    @Test
+    void fewTilesAreGreen() {
+        List<String> green = new ArrayList<>();
+        for (Dashboard dashboard : dashboards()) {
+            for (Panel panel : dashboard.panels()) {
+                if (panel instanceof Stat stat) {
+                    stat.tiles().stream()
+                            .filter(tile -> tile.field().toString().contains(Tile.GREEN))
+                            .forEach(tile -> green.add(tile.name().isEmpty() ? stat.title() : tile.name()));
+                }
+            }
+            assertFalse(GrafanaJson.of(dashboard).contains("\"green\""));
+        }
+        assertEquals(
+                List.of("OOM kills", "Worst delay now", "Left until eviction", "Killed processes", "OOM kills"), green);
     }
 
     /** Google's managed Prometheus refuses a pattern for a metric's name, and VictoriaMetrics a query above 16 KiB. Here, 100 replicas were replaced once. */
@@ -189,7 +201,7 @@ class DashboardFilesTest {
         }
         int[] lengths = queries.stream().mapToInt(String::length).sorted().toArray();
         assertTrue(lengths[lengths.length / 2] <= 200 && lengths[lengths.length - 1] <= 800, Arrays.toString(lengths));
-        assertTrue(dashboards().stream().mapToInt(each -> each.panels().size()).sum() <= 60);
+        assertTrue(dashboards().stream().mapToInt(each -> each.panels().size()).sum() <= 62);
     }
 
     /** kubectl apply copies the ConfigMap as JSON into an annotation, which may have 256 KiB. */

@@ -69,8 +69,11 @@ class GrafanaLiveTest {
     private static Browser browser;
     private static RecordedDemo.Last last;
 
-    /** @param firstScreen the rows of tables, and the texts of other panels */
-    private record Seen(List<String> faults, List<String> firstScreen, int height) {
+    /**
+     * @param firstScreen the rows of tables, and the texts of other panels
+     * @param colors the colour of each tile, by its text
+     */
+    private record Seen(List<String> faults, List<String> firstScreen, Map<String, String> colors, int height) {
         boolean has(String... texts) {
             return firstScreen.stream()
                     .map(line -> line.toLowerCase(Locale.ROOT))
@@ -118,7 +121,9 @@ class GrafanaLiveTest {
             if (uid.equals("kubepods-cluster")) {
                 pictured.withObject("/templating/list/2").remove("allValue"); // selects the view's namespace
             }
-            Seen first = drawOnLaptop(pictured, view(END, "web", "suggest-5d8c7b9f46-q4tzn"));
+            ObjectNode view = view(END, "web", "suggest-5d8c7b9f46-q4tzn");
+            picture(drawOnLaptop(pictured, view.deepCopy().put("light", true)), uid + "-light", LAPTOP);
+            Seen first = drawOnLaptop(pictured, view);
             picture(first, uid, LAPTOP);
             faults.addAll(first.faults);
             assertFalse(first.has("No data"), first::toString);
@@ -137,7 +142,7 @@ class GrafanaLiveTest {
     @Test
     void aPodBeginsWithTheValueOfItsAlert() throws Exception {
         Seen suggest = drawOnLaptop(json("kubepods-pod"), view(END, "web", "suggest-5d8c7b9f46-q4tzn"));
-        suggest.assertHas("KubepodsThrottledTooLong | suggest | suggest | 200m | limits.cpu", "| 800m");
+        suggest.assertHas("warning | ThrottledTooLong | suggest | suggest | limits.cpu 200m → 800m");
         assertFalse(suggest.has("basket"), suggest::toString);
         drawOnLaptop(json("kubepods-pod"), view(END, "web", AUTH)).assertHas("No alert fires");
     }
@@ -170,12 +175,118 @@ class GrafanaLiveTest {
         RecordedDemo.writeScrape(List.of(muted), time, prometheus);
         RecordedDemo.writeScrape(List.of(muted, plain, ofWorkload, cores, bytes), time + 60, prometheus);
         for (String uid : List.of("kubepods-cluster", "kubepods-pod")) {
-            draw(json(uid), view(time, "shop", ".*")).assertHas("does not run our alerting rules");
+            draw(json(uid), view(time, "shop", ".*")).assertHas("No alert fires");
             Seen seen = draw(json(uid), view(time + 60, "shop", ".*"), SMALL_LAPTOP);
             assertFalse(seen.faults.toString().contains("Open alerts"), seen.faults::toString);
-            seen.assertHas("warning | KubepodsThrottleRatioHigh");
+            seen.assertHas("warning | ThrottleRatioHigh");
             assertFalse(seen.has("muted"), seen::toString);
         }
+    }
+
+    /** Each case is drawn alone, because its labels decide which columns Grafana gets. Then three are drawn together. */
+    @Test
+    void whatToChangeHasTheOldAndTheNewValue() throws Exception {
+        List<Fix> fixes = List.of(
+                new Fix("limits.memory 256Mi → 512Mi", 512 << 20, "setting=limits.memory limit=256Mi"),
+                new Fix("requests.cpu 100m → 700m", 0.7, "setting=requests.cpu request=100m limit=2"),
+                new Fix("limits.memory", Double.NaN, "setting=limits.memory limit=1Gi"),
+                new Fix("limits.cpu 200m → 800m", 0.8, "setting=limits.cpu limit=200m request=50m"),
+                new Fix("limits.cpu → 2000m", 2, "setting=limits.cpu"),
+                new Fix("requests.memory → 3072Mi", 3L << 30, "setting=requests.memory"),
+                new Fix("pod limits.memory 1Gi → 2048Mi", 2L << 30, "setting=spec.resources.limits.memory limit=1Gi"),
+                new Fix("pod limits.cpu 500m → 1500m", 1.5, "setting=spec.resources.limits.cpu limit=500m"),
+                new Fix("more replicas", Double.POSITIVE_INFINITY, "setting=limits.cpu limit=5"),
+                new Fix("GOMAXPROCS=1", Double.NaN, "setting=GOMAXPROCS option=GOMAXPROCS=1 limit=600m"),
+                new Fix("–", Double.NaN, "limit=1Gi"));
+        long time = END + 20_000;
+        for (Fix fix : fixes) {
+            time += 3_600;
+            RecordedDemo.writeScrape(fix.samples("api"), time, prometheus);
+            assertEquals(List.of("warning | Oom | api | " + fix.shown), alerts("kubepods-pod", time));
+        }
+        time += 3_600;
+        for (int i = 0; i < 3; i++) {
+            RecordedDemo.writeScrape(fixes.get(i).samples("w" + i), time, prometheus);
+        }
+        assertEquals(
+                IntStream.range(0, 3)
+                        .mapToObj(i -> "warning | Oom | shop | w%1$d | w%1$d-0 | %2$s | node-1"
+                                .formatted(i, fixes.get(i).shown))
+                        .toList(),
+                alerts("kubepods-cluster", time));
+
+        time += 3_600;
+        Fix both = new Fix("", 0.4, "setting=limits.cpu limit=100m also=requests.cpu");
+        RecordedDemo.writeScrape(both.samples("api"), time, prometheus);
+        assertEquals(List.of("warning | Oom | api | limits.cpu 100m → 400m | request"), alerts("kubepods-pod", time));
+    }
+
+    /**
+     * @param value NaN if the agent recommends none
+     * @param labels as name=value, separated by spaces
+     */
+    private record Fix(String shown, double value, String labels) {
+        List<Sample> samples(String workload) {
+            Map<String, String> all = new HashMap<>(Map.of("workload", workload));
+            Stream.of(labels.split(" "))
+                    .map(label -> label.split("=", 2))
+                    .forEach(label -> all.put(label[0], label[1]));
+            String gauge = "kubepods_alert_recommended_" + (labels.contains("memory") ? "bytes" : "cores");
+            Sample recommended = sample(gauge, workload + "-0", value, all);
+            all.putAll(Map.of("alertname", "KubepodsOom", "alertstate", "firing", "severity", "warning"));
+            Sample alert = sample("ALERTS", workload + "-0", 1, all);
+            return Double.isNaN(value) ? List.of(alert) : List.of(alert, recommended);
+        }
+    }
+
+    /** The rows of the table of alerts. */
+    private static List<String> alerts(String uid, long time) throws Exception {
+        ObjectNode dashboard = json(uid);
+        dashboard
+                .withArray("panels")
+                .removeIf(panel -> !panel.path("title").asString().startsWith("Open alerts"));
+        Seen seen = drawOnLaptop(dashboard, view(time, "shop", ".*"));
+        assertEquals(List.of(), seen.faults);
+        return seen.firstScreen;
+    }
+
+    @Test
+    void onlyHarmHasAWarningColour() throws Exception {
+        String grey = "#4A4F5A";
+        String green = "#2B5E32";
+        String red = "#C4162A";
+        long time = END + 15_000;
+        String share = "kubepods_container_memory_unreclaimable_max_ratio";
+        RecordedDemo.writeScrape(
+                List.of(
+                        new Sample("kubepods_node_info", Map.of(), 1),
+                        sample(share, "near-0", 0.99, Map.of()),
+                        sample(share, "killed-0", 1, Map.of())),
+                time,
+                prometheus);
+        Seen calm = drawOnLaptop(json("kubepods-cluster"), view(time, "", ""));
+        picture(calm, "kubepods-cluster-calm", LAPTOP);
+        assertEquals(
+                Map.of(
+                        "Open alerts: 0",
+                        grey,
+                        "OOM kills: 0",
+                        green,
+                        "Worst delay now: None",
+                        green,
+                        "Agents down: 0",
+                        grey),
+                calm.colors);
+        calm.assertHas("No alert fires | –");
+        assertEquals(
+                grey,
+                draw(json("kubepods-pod"), view(time, "shop", "near-0")).colors.get("Memory / limit: 99%"));
+        assertEquals(
+                red,
+                draw(json("kubepods-pod"), view(time, "shop", "killed-0"))
+                        .colors
+                        .get("Memory / limit: 100%"));
+        assertEquals(Map.of(": No data", grey), draw(json("kubepods-cluster"), view(time + 3_600, "", "")).colors);
     }
 
     @Test

@@ -13,11 +13,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -70,8 +72,47 @@ final class OpenedDashboard {
 
     /** Returns what the panels show whose titles begin with this text. Folded rows stay folded. */
     List<Series> panel(String title) throws IOException, InterruptedException {
+        return series(json.path("panels"), title);
+    }
+
+    /** Opens the folded rows, and returns what their panels show whose titles begin with this text. */
+    List<Series> foldedPanel(String title) throws IOException, InterruptedException {
+        return series(
+                json.path("panels").findValues("panels").stream()
+                        .flatMap(JsonNode::valueStream)
+                        .toList(),
+                title);
+    }
+
+    /** Returns the tiles and bars by their names. */
+    Map<String, Double> tiles() throws IOException, InterruptedException {
+        List<JsonNode> panels = json.path("panels")
+                .valueStream()
+                .filter(panel -> panel.path("type").asString().matches("stat|bargauge"))
+                .toList();
+        return series(panels, "").stream().collect(Collectors.toMap(Series::name, Series::last));
+    }
+
+    /** Returns the height of a value in a graph, as a share of its axis. A logarithmic axis ends at the powers of ten around the lines. */
+    double height(String title, double value) throws IOException, InterruptedException {
+        JsonNode axis = json.path("panels")
+                .valueStream()
+                .filter(panel -> panel.path("title").asString().equals(title))
+                .findFirst()
+                .orElseThrow()
+                .at("/fieldConfig/defaults/custom");
+        DoubleSummaryStatistics lines =
+                panel(title).stream().mapToDouble(Series::max).summaryStatistics();
+        if (!axis.at("/scaleDistribution/type").asString("").equals("log")) {
+            return value / lines.getMax();
+        }
+        double bottom = Math.floor(Math.log10(lines.getMin()));
+        return (Math.log10(value) - bottom) / (Math.ceil(Math.log10(lines.getMax())) - bottom);
+    }
+
+    private List<Series> series(Iterable<JsonNode> panels, String title) throws IOException, InterruptedException {
         List<Series> all = new ArrayList<>();
-        for (JsonNode panel : json.path("panels")) {
+        for (JsonNode panel : panels) {
             if (panel.path("title").asString().startsWith(title)) {
                 GrafanaIntervals intervals = GrafanaIntervals.of(panel, range, ASSUMED_SCRAPE_SECONDS);
                 variables.putAll(intervals.variables());
@@ -85,12 +126,13 @@ final class OpenedDashboard {
     }
 
     private static String name(JsonNode panel, JsonNode target, JsonNode series) {
-        if (panel.has("transformations")) {
+        if (panel.path("type").asString().equals("table")) {
             String field = "Value #" + target.path("refId").asString();
             return panel.findValue("renameByName").path(field).asString();
         }
         return LEGEND_LABEL
-                .matcher(target.path("legendFormat").asString(""))
+                .matcher(
+                        target.path("legendFormat").asString(panel.path("title").asString()))
                 .replaceAll(label -> series.path("metric").path(label.group(1)).asString(""));
     }
 
@@ -99,7 +141,8 @@ final class OpenedDashboard {
                 ? List.of(series.path("value"))
                 : series.path("values").valueStream().toList();
         double[] values = points.stream()
-                .mapToDouble(point -> Double.parseDouble(point.path(1).asString()))
+                .mapToDouble(
+                        point -> Double.parseDouble(point.path(1).asString().replace("Inf", "Infinity")))
                 .toArray();
         boolean reachesTheEdge = points.get(values.length - 1).path(0).asLong() > end - step;
         return new Series(

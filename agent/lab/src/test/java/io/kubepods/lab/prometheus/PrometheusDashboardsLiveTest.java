@@ -118,7 +118,9 @@ class PrometheusDashboardsLiveTest {
                             filledIn(dashboard.expand(variable.expression()), variables))
                     .at("/data/result")
                     .findValuesAsString(variable.label().replaceFirst(".*, ", ""));
-            assertEquals(variable.name().equals("cluster"), values.isEmpty(), () -> "choices of " + variable);
+            // All pods of the demo are selected here, which are too many for a line for each replica.
+            boolean hasNone = Set.of("cluster", "replicas").contains(variable.name());
+            assertEquals(hasNone, values.isEmpty(), () -> "choices of " + variable);
             variables.put(variable.name(), variable.all() ? ".*" : String.join("|", new TreeSet<>(values)));
         }
         return variables;

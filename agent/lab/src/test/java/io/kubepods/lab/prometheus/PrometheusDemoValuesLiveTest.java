@@ -72,13 +72,14 @@ class PrometheusDemoValuesLiveTest {
     private static Map<String, String> rows(RunningPrometheus prometheus) throws IOException, InterruptedException {
         Dashboard cluster = Dashboard.all().get(0);
         Map<String, String> rows = new HashMap<>();
-        for (Query column : cluster.panels().get(4).queries().subList(1, 3)) {
+        for (Query column : cluster.panels().get(1).queries().subList(1, 3)) {
+            String suffix = column.name().equals("Mebibytes") ? "Mi" : "m";
             for (JsonNode row : RecordedWeek.query(
                     prometheus, "query?", cluster.expand(column.expression()).replaceAll("\\$\\w+", ".*"))) {
                 rows.put(
                         row.at("/metric/workload").asString(),
                         row.at("/metric/setting").asString() + " "
-                                + amount(row.at("/value/1").asString()));
+                                + amount(row.at("/value/1").asString() + suffix));
             }
         }
         return rows;

@@ -1,6 +1,7 @@
 package io.kubepods.lab.prometheus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -37,11 +38,14 @@ class PrometheusOnCallLiveTest {
     private static final long DAY = 24 * HOUR;
     private static final long ALWAYS = 7 * DAY + HOUR;
     private static final int SCRAPE_SECONDS = 30;
+    private static final double GIB = 1 << 30;
 
     private static final String RATIO = "container_cpu_throttle_ratio";
     private static final String DELAY = "container_cpu_throttle_delay_seconds";
     private static final String WORKING_SET = "container_memory_working_set_bytes";
     private static final String PEAK = "container_memory_working_set_max_bytes";
+    private static final String UNRECLAIMABLE = "container_memory_unreclaimable_max_ratio";
+    private static final String POD_WORKING_SET = "pod_memory_working_set_bytes";
     private static final String LIMIT = "container_memory_limit_bytes";
 
     private static final Pod API = new Pod("shop", "api", 0);
@@ -73,6 +77,10 @@ class PrometheusOnCallLiveTest {
     private record View(String url, long range) {
         OpenedDashboard cluster() throws Exception {
             return new OpenedDashboard(url, "kubepods-cluster", range, NOW, Map.of());
+        }
+
+        OpenedDashboard node() throws Exception {
+            return new OpenedDashboard(url, "kubepods-node", range, NOW, Map.of("node", API.node));
         }
 
         /** Follows the link of an alert. */
@@ -124,7 +132,190 @@ class PrometheusOnCallLiveTest {
             writeMemory(new Pod("shop", "ended" + i, 0), DAY, 2 * HOUR, age -> 99);
         }
         writeMemory(API, DAY, 0, age -> 97);
-        return ask(view -> assertWorstNow(API, 0.97, view.cluster().panel("Working set")));
+        return ask(view -> {
+            assertWorstNow(API, 0.97, view.cluster().panel("Memory / limit"));
+            assertWorstNow(API, 0.97, view.cluster().foldedPanel("Working set"));
+        });
+    }
+
+    /** Eight pods have a higher working set than the killed one had at any scrape. One of them is a healthy database. */
+    @TestFactory
+    List<DynamicTest> didASpikeKillItAtItsLimit() throws Exception {
+        for (int i = 0; i < 7; i++) {
+            writeMemory(new Pod("shop", "steady" + i, 0), DAY, 0, age -> 60);
+        }
+        Pod database = new Pod("shop", "db", "db-0", "n0");
+        write(database.series(WORKING_SET), DAY, 0, age -> 98);
+        write(database.series(LIMIT), DAY, 0, age -> 100);
+        write(database.series(UNRECLAIMABLE), DAY, 0, age -> 0.09);
+        long kill = 7 * MINUTE;
+        write(API.series("pod_info"), DAY, kill, age -> 1);
+        write(API.series(WORKING_SET), DAY, kill, age -> 42);
+        write(API.series(LIMIT), DAY, kill, age -> 100);
+        write(API.series(UNRECLAIMABLE), DAY, kill - 70, age -> age < kill ? 1 : 0.42);
+        return ask(view -> {
+            OpenedDashboard cluster = view.cluster();
+            Map<String, Double> peaks = byName(cluster.panel("Memory / limit"), Series::max);
+            assertEquals(1, peaks.get(API.name + " in shop"), peaks::toString);
+            assertFalse(peaks.containsKey("db-0 in shop"), peaks::toString);
+            assertWorstNow(database, 0.98, cluster.foldedPanel("Working set"));
+
+            OpenedDashboard pod = view.workloadOf(API);
+            assertEquals(1, pod.tiles().get("Memory / limit"));
+            assertEquals(1, byName(pod.panel("Replicas"), Series::last).get("Memory"));
+        });
+    }
+
+    /** Two hours ago, a pod grew to 12Gi and was evicted. The node's OOM killer hit another one. */
+    @TestFactory
+    List<DynamicTest> whatFilledTheNodeEarlier() throws Exception {
+        long end = 2 * HOUR;
+        for (int i = 0; i < 5; i++) {
+            write(new Pod("shop", "steady" + i, 0).series(POD_WORKING_SET), DAY, 0, age -> 2 * GIB);
+        }
+        Pod grown = new Pod("shop", "importer", 0);
+        write(grown.series(POD_WORKING_SET), end + HOUR, end, age -> age < end + MINUTE ? 12 * GIB : GIB);
+        writeProblem(grown, "evicted", "critical", end, end - 20 * MINUTE);
+        writeProblem(API, "node_oom_killed", "critical", end, end - 20 * MINUTE);
+        return askSince(end, view -> {
+            OpenedDashboard node = view.node();
+            assertEquals(
+                    List.of(
+                            API.name + " had node_oom_killed: Reported now 0.0",
+                            grown.name + " had evicted: Reported now 0.0"),
+                    rows(node.panel("Problems"), "pod", "had", "problem"));
+            Map<String, Double> peaks = byName(node.panel("Memory"), Series::max);
+            assertEquals(12 * GIB, peaks.get(grown.name + " in shop"), peaks::toString);
+            assertEquals(22 * GIB, peaks.get("used by pods"), peaks::toString);
+        });
+    }
+
+    @TestFactory
+    List<DynamicTest> whoTookTheCpusLastNight() throws Exception {
+        String usage = "pod_cpu_usage_seconds_total";
+        long start = 9 * HOUR;
+        for (int i = 0; i < 5; i++) {
+            write(new Pod("shop", "steady" + i, 0).series(usage), DAY, 0, age -> 0.2 * (DAY - age));
+        }
+        Pod job = new Pod("ml", "train", "train-x7k2p", API.node);
+        write(job.series(usage), start, start - 30 * MINUTE, age -> 6.0 * (start - age));
+        return askSince(start, view -> {
+            Map<String, Double> peaks = byName(view.node().panel("CPU"), Series::max);
+            assertEquals(6, peaks.getOrDefault("train-x7k2p in ml", 0.0), 0.01, peaks::toString);
+            assertEquals(7, peaks.getOrDefault("used by pods", 0.0), 0.01, peaks::toString);
+        });
+    }
+
+    /** The pods also have 45Gi of idle page cache. */
+    @TestFactory
+    List<DynamicTest> howFullIsTheNode() throws Exception {
+        write(API.series(POD_WORKING_SET), HOUR, 0, age -> 6 * GIB);
+        write(new Pod("shop", "db", 0).series(POD_WORKING_SET), HOUR, 0, age -> 4 * GIB);
+        write(ofNode("slice_memory_usage_bytes", "slice", "kubepods"), HOUR, 0, age -> 55 * GIB);
+        write(ofNode("node_memory_capacity_bytes"), HOUR, 0, age -> 64 * GIB);
+        write(ofNode("node_memory_requests_bytes"), HOUR, 0, age -> 32 * GIB);
+        write(ofNode("node_memory_until_eviction_bytes"), HOUR, 0, age -> 53 * GIB);
+        return ask(view -> {
+            OpenedDashboard node = view.node();
+            assertEquals(10 * GIB, byName(node.panel("Memory"), Series::last).get("used by pods"));
+            assertEquals(
+                    Map.of("Memory used", 10 / 64.0, "Memory requests", 0.5, "Left until eviction", 53 * GIB),
+                    node.tiles());
+        });
+    }
+
+    @TestFactory
+    List<DynamicTest> canIReadAShortDelayBesideALongOne() throws Exception {
+        write(API.series("pod_info"), HOUR, 0, age -> 1);
+        write(API.series(DELAY), HOUR, 0, age -> 57);
+        write(API.series("container_cpu_contention_delay_seconds"), HOUR, 0, age -> 0.6);
+        return ask(view -> {
+            for (OpenedDashboard dashboard : List.of(view.cluster(), view.workloadOf(API))) {
+                double height = dashboard.height("Delay", 0.6);
+                assertTrue(height > 0.2, "0.6 s is at " + height + " of the axis");
+            }
+        });
+    }
+
+    /** A single replica, and more than 20, get only the line of the highest. */
+    @TestFactory
+    List<DynamicTest> doTheReplicasDiffer() throws Exception {
+        Map<String, Integer> replicas = Map.of("api", 3, "single", 1, "crowd", 21);
+        replicas.forEach((workload, count) -> {
+            for (int i = 0; i < count; i++) {
+                Pod pod = new Pod("shop", workload, i);
+                double used = List.of(100, 110, 200).get(i % 3);
+                write(pod.series("pod_info"), HOUR, 0, age -> 1);
+                write(pod.series(WORKING_SET), HOUR, 0, age -> used);
+                write(pod.series("container_cpu_usage_seconds_total"), HOUR, 0, age -> used / 1_000 * (HOUR - age));
+            }
+        });
+        return ask(view -> {
+            for (String graph : List.of("Working set", "CPU")) {
+                assertEquals(
+                        Map.of(
+                                "main", 200.0,
+                                "main in api-7c6b5d8f90-x0000", 100.0,
+                                "main in api-7c6b5d8f90-x0001", 110.0,
+                                "main in api-7c6b5d8f90-x0002", 200.0),
+                        byName(view.workloadOf(API).panel(graph), Series::last));
+                for (String workload : List.of("single", "crowd")) {
+                    OpenedDashboard other = view.workloadOf(new Pod("shop", workload, 0));
+                    assertEquals(
+                            Set.of("main"),
+                            byName(other.panel(graph), Series::last).keySet());
+                }
+            }
+        });
+    }
+
+    @TestFactory
+    List<DynamicTest> isAllWell() throws Exception {
+        write(ofNode("node_info"), HOUR, 0, age -> 1);
+        write(API.series("pod_info"), HOUR, 0, age -> 1);
+        return ask(view -> {
+            for (OpenedDashboard dashboard : List.of(view.cluster(), view.workloadOf(API))) {
+                assertEquals(
+                        List.of("No alert fires"),
+                        dashboard.panel("Open alerts").stream()
+                                .map(row -> row.label("alertname"))
+                                .toList());
+            }
+            assertEquals(
+                    Map.of("Open alerts", 0.0, "OOM kills", 0.0, "Worst delay now", 0.0, "Agents down", 0.0),
+                    view.cluster().tiles());
+            assertEquals(
+                    Map.of("OOM kills", 0.0, "Throttled", 0.0, "Delay", 0.0),
+                    view.workloadOf(API).tiles());
+        });
+    }
+
+    /** The store lacks kubepods_node_info, so no tile may invent a 0. The limit to raise has no room on its node. */
+    @TestFactory
+    List<DynamicTest> isSomethingWrong() throws Exception {
+        Map<String, String> fix = Map.of("namespace", "shop", "workload", "api", "setting", "limits.cpu");
+        Map<String, String> alert = new HashMap<>(fix);
+        alert.putAll(Map.of("__name__", "ALERTS", "alertname", "KubepodsThrottledTooLong", "alertstate", "firing"));
+        write(alert, HOUR, 0, age -> 1);
+        write(
+                Map.of("__name__", "ALERTS", "alertname", "KubepodsAgentDown", "alertstate", "firing"),
+                HOUR,
+                0,
+                age -> 1);
+        Map<String, String> cores = new HashMap<>(fix);
+        cores.put("__name__", "kubepods_alert_recommended_cores");
+        write(cores, HOUR, 0, age -> Double.POSITIVE_INFINITY);
+        write(API.series(DELAY), HOUR, 0, age -> 0.2);
+        write(API.series("container_cpu_contention_delay_seconds"), HOUR, 0, age -> 3);
+        return ask(view -> {
+            OpenedDashboard cluster = view.cluster();
+            assertEquals(Map.of("Open alerts", 2.0, "Worst delay now", 3.0, "Agents down", 1.0), cluster.tiles());
+            assertEquals(
+                    List.of(
+                            "KubepodsAgentDown sets : Rows 1.0",
+                            "KubepodsThrottledTooLong sets limits.cpu: Rows 1.0, Millicores Infinity"),
+                    rows(cluster.panel("Open alerts"), "alertname", "sets", "setting"));
+        });
     }
 
     @TestFactory
@@ -155,10 +346,11 @@ class PrometheusOnCallLiveTest {
                     .filter(pod -> spikes.getOrDefault(pod, 0L) < view.range)
                     .collect(Collectors.toSet());
             OpenedDashboard cluster = view.cluster();
-            for (String graph : List.of("Throttle ratio", "Delay", "Working set")) {
+            for (String graph : List.of("Throttle ratio", "Delay", "Memory / limit", "Working set")) {
+                List<Series> lines = graph.equals("Working set") ? cluster.foldedPanel(graph) : cluster.panel(graph);
                 assertEquals(
                         inRange.stream().map(Pod::name).collect(Collectors.toSet()),
-                        cluster.panel(graph).stream()
+                        lines.stream()
                                 .filter(line -> line.max() == 0.9)
                                 .map(line -> line.label("pod"))
                                 .collect(Collectors.toSet()),
@@ -217,6 +409,7 @@ class PrometheusOnCallLiveTest {
                     Map.of("api", inRange, "", inRange, "new", 1.0),
                     view.cluster().panel("OOM kills").stream()
                             .collect(Collectors.toMap(bars -> bars.label("workload"), Series::sum)));
+            assertEquals(2 * inRange + 1, view.cluster().tiles().get("OOM kills"));
         });
     }
 
@@ -231,6 +424,7 @@ class PrometheusOnCallLiveTest {
         return ask(view -> {
             OpenedDashboard pod = view.workloadOf(API);
             assertEquals(Map.of("main: container_limit", 1.0), byName(pod.panel("OOM kills"), Series::sum));
+            assertEquals(1, pod.tiles().get("OOM kills"));
             assertEquals(
                     Map.of("main", 30.0, "main peak", 100.0, "main limit", 100.0),
                     byName(pod.panel("Working set"), Series::max));
@@ -246,8 +440,7 @@ class PrometheusOnCallLiveTest {
             double percent = 30 * (i + 1);
             write(pod.series("pod_info"), HOUR, end, age -> 1);
             write(pod.series(RATIO), HOUR, end, age -> percent / 1_000);
-            write(pod.series(PEAK), HOUR, end, age -> percent);
-            write(pod.series(LIMIT), HOUR, end, age -> 100);
+            write(pod.series(UNRECLAIMABLE), HOUR, end, age -> percent / 100);
             Map<String, String> up = Map.of("__name__", "up", "job", "agent", "instance", pod.node);
             write(up, HOUR, i == 2 ? end : 0, age -> age >= end ? 1 : 0);
         }
@@ -324,6 +517,11 @@ class PrometheusOnCallLiveTest {
     }
 
     private List<DynamicTest> ask(Question question) throws Exception {
+        return askSince(0, question);
+    }
+
+    /** Asks only in the time ranges that reach back to this age. */
+    private List<DynamicTest> askSince(long age, Question question) throws Exception {
         Map<String, String> stores = Map.of("Prometheus", prometheus.url(), "VictoriaMetrics", victoriaMetrics.url());
         List<DynamicTest> tests = new ArrayList<>();
         for (var store : stores.entrySet()) {
@@ -332,7 +530,9 @@ class PrometheusOnCallLiveTest {
             }
             for (String range : List.of("15m", "3h", "24h", "7d")) {
                 View view = new View(store.getValue(), ShippedQueries.seconds(range));
-                tests.add(dynamicTest(store.getKey() + ", " + range, () -> question.ask(view)));
+                if (view.range > age) {
+                    tests.add(dynamicTest(store.getKey() + ", " + range, () -> question.ask(view)));
+                }
             }
         }
         victoriaMetrics.flush();
@@ -365,12 +565,19 @@ class PrometheusOnCallLiveTest {
                 .toList();
     }
 
+    private static Map<String, String> ofNode(String metric, String... more) {
+        Map<String, String> labels = API.series(metric, more);
+        labels.keySet().removeAll(Set.of("namespace", "pod", "container"));
+        return labels;
+    }
+
     private void writeProblem(Pod pod, String problem, String severity, long fromAge, long toAge) {
         write(pod.series("container_problem", "problem", problem, "severity", severity), fromAge, toAge, age -> 1);
     }
 
     private void writeMemory(Pod pod, long fromAge, long toAge, LongToDoubleFunction percent) {
         write(pod.series(WORKING_SET), fromAge, toAge, percent);
+        write(pod.series(UNRECLAIMABLE), fromAge, toAge, age -> percent.applyAsDouble(age) / 100);
         write(pod.series(LIMIT), fromAge, toAge, age -> 100);
     }
 
