@@ -85,15 +85,15 @@ final class AlertPanels {
         group by (%s, change) (
         %s)
         or on () label_replace(vector(1), "alertname", "%s", "", "")""".formatted(by, ChangeColumn.withLabel(alerts), EmptyText.NO_ALERT.text);
-        String withValue = "max by (%s) (\n%s\n* on %s group_left ()\n".formatted(by, IN_NAMESPACE, SAME_FIX);
+        String withValue = "max by (" + by + ") (\n" + IN_NAMESPACE + "\n* on " + SAME_FIX + " group_left ()\n(%s))";
         String memory = "max by %s (last_over_time(kubepods_alert_recommended_bytes[30m]))".formatted(SAME_FIX);
         // The limit of a noisy neighbour has no label pod. Its lowest value counts.
         String cpu = """
         max by %1$s (last_over_time(kubepods_alert_recommended_cores{pod!=""}[30m]))
         or min by %1$s (last_over_time(kubepods_alert_recommended_cores[30m]))""".formatted(SAME_FIX);
-        Column mebibytes = Column.hidden("Mebibytes", Unit.MEBIBYTES.convert(withValue + memory + ")"));
+        Column mebibytes = Column.hidden("Mebibytes", Unit.MEBIBYTES.convert(withValue.formatted(memory)));
         // In VictoriaMetrics, round would turn +Inf into NaN.
-        Column millicores = Column.hidden("Millicores", "floor(0.5 + 1000 * " + withValue + "(" + cpu + ")))");
+        Column millicores = Column.hidden("Millicores", "floor(0.5 + 1000 * " + withValue.formatted(cpu) + ")");
         labels.add(first.size(), ChangeColumn.of(mebibytes, millicores));
         return Table.of(
                         "Open alerts. For the whole fix, run kubectl kubepods explain",

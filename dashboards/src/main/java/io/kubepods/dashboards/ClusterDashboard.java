@@ -10,6 +10,7 @@ import static io.kubepods.dashboards.Column.WORKLOAD;
 import static io.kubepods.dashboards.Column.value;
 import static io.kubepods.dashboards.Graph.POD_NAME;
 import static io.kubepods.dashboards.Graph.line;
+import static io.kubepods.dashboards.WorstPods.peaks;
 
 import io.kubepods.dashboards.Dashboard.Row;
 import java.util.List;
@@ -52,27 +53,27 @@ final class ClusterDashboard {
             "Throttle ratio",
             Unit.SHARE,
             "The share of throttled periods. A high ratio alone does no harm.",
-            RATIO,
-            RATIO_BY_POD);
+            peaks(RATIO),
+            peaks(RATIO_BY_POD));
 
     private static final Graph DELAY = DELAYED.graph(
             "Delay",
             Unit.DELAY,
             "The delay by a CPU limit, or by other work." + SharedPanels.OVERLOAD,
-            BY_LIMIT,
-            BY_OTHERS);
+            peaks(BY_LIMIT),
+            peaks(BY_OTHERS));
 
     private static final Graph MEMORY = FULL.graph(
             "Memory / limit, without page cache",
             Unit.SHARE_OF_LIMIT,
             "The memory that the kernel cannot free, as a share of the container's limit. It includes spikes between two scrapes. A kill at the limit is 100 %. A low value does not rule out thrashing.",
-            UNRECLAIMABLE);
+            line(POD_NAME, Graph.peakOfStep(UNRECLAIMABLE.expression())));
 
     private static final Graph WORKING_SETS = LARGE.graph(
             "Working set / limit",
             Unit.SHARE_OF_LIMIT,
             "A container's working set as a share of its own limit. Page cache can keep it near the limit without harm, so the choice of peaks ignores page cache.",
-            WORKING_SET);
+            peaks(WORKING_SET));
 
     private static final Table PROBLEMS = Table.ofLabels(
                     "Problems",

@@ -82,6 +82,11 @@ record Graph(
         return "max_over_time(" + series + "[$__rate_interval])";
     }
 
+    /** For memory, whose drop after a kill {@link #peak} would hide. The part after "or" is for a step that has no scrape. */
+    static String peakOfStep(String series) {
+        return "\nmax_over_time(" + series + "[$__interval])\nor " + series;
+    }
+
     Graph size(int width, int height) {
         return new Graph(title, description, new Size(width, height), shape, unit, empty, lines, links);
     }
@@ -154,7 +159,8 @@ record Graph(
     private Object defaults() {
         Map<String, Object> custom = object("drawStyle", shape == Shape.BARS ? "bars" : "line");
         custom.put("lineWidth", shape == Shape.BARS ? 1 : 2);
-        custom.put("fillOpacity", shape == Shape.BARS ? 50 : 15);
+        int belowLines = links.isEmpty() ? 20 : 6; // the areas of a ranking overlap
+        custom.put("fillOpacity", shape == Shape.BARS ? 50 : belowLines);
         custom.put("gradientMode", shape == Shape.BARS ? "none" : "opacity");
         custom.put("showPoints", shape == Shape.LINES ? "always" : "never");
         custom.put("pointSize", 3);
@@ -190,7 +196,8 @@ record Graph(
             case VALUE -> object();
             case DETAIL -> object("custom.fillOpacity", 0, "custom.lineWidth", 1);
             case POD -> object("custom.fillOpacity", 0, "links", List.of(Link.POD_OF_LINE.json()));
-            case REPLICA -> faint("#8e8e9e", "custom.hideFrom", object("legend", true, "tooltip", false, "viz", false));
+            case REPLICA ->
+                faint("#8e8e9e99", "custom.hideFrom", object("legend", true, "tooltip", false, "viz", false));
             case LIMIT -> faint("red", "custom.lineStyle", dashes(10));
             case REQUEST -> faint("gray", "custom.lineStyle", dashes(4));
         };

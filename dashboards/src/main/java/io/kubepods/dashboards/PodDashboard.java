@@ -11,6 +11,7 @@ import static io.kubepods.dashboards.GrafanaJson.object;
 import static io.kubepods.dashboards.Graph.limit;
 import static io.kubepods.dashboards.Graph.line;
 import static io.kubepods.dashboards.Graph.peak;
+import static io.kubepods.dashboards.Graph.peakOfStep;
 import static io.kubepods.dashboards.Graph.request;
 import static io.kubepods.dashboards.Mapping.text;
 
@@ -225,10 +226,5 @@ final class PodDashboard {
         String ofFew = expression.replace("{@}", "{@, " + FEW_REPLICAS.matcher() + "}");
         return line("{{container}} in {{pod}}", "max by (pod, container) (" + ofFew + ")")
                 .as(Role.REPLICA);
-    }
-
-    /** $__rate_interval would hide the drop after a kill. The part after "or" is for a step that has no scrape. */
-    private static String peakOfStep(String series) {
-        return "\nmax_over_time(" + series + "[$__interval])\nor " + series;
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * every pod, and choose again at each step.
  */
 record WorstPods(Variable now, Variable peak) {
-    private static final Pattern SELECTOR = Pattern.compile("(\\w+)\\{@}");
+    private static final Pattern SELECTOR = Pattern.compile("\\w+\\{@}");
 
     /**
      * Its first group is a pod's name without the generated parts, which have no vowels. That stands for the workload, because a join with
@@ -23,15 +23,21 @@ record WorstPods(Variable now, Variable peak) {
         if (lines.length > 1) {
             score = Query.both(score, lines[1].expression() + " > 0");
         }
-        return new WorstPods(worst(name + "_now", 3, score), worst(name + "_pods", 5, highest(score, "@", "$__range")));
+        return new WorstPods(worst(name + "_now", 3, score), worst(name + "_pods", 5, highest(score, "$__range")));
     }
 
+    /** Applies {@link Graph#peak} to each series of the line. */
+    static Graph.Line peaks(Graph.Line line) {
+        return Graph.line(line.legend(), highest(line.expression(), "$__rate_interval"));
+    }
+
+    /** Draws these lines for the chosen pods. */
     Graph graph(String title, Unit unit, String description, Graph.Line... lines) {
-        String chosen = "cluster=~\"$cluster\", namespace=~\"$%1$s|$%2$s\", pod=~\"$%1$s|$%2$s\""
+        String chosen = "{cluster=~\"$cluster\", namespace=~\"$%1$s|$%2$s\", pod=~\"$%1$s|$%2$s\"}"
                 .formatted(now.name(), peak.name());
         Graph.Line[] drawn = Stream.of(lines)
                 .map(line -> Graph.line(
-                        line.legend(), Rows.PODS.each(highest(line.expression(), chosen, "$__rate_interval"))))
+                        line.legend(), Rows.PODS.each(line.expression().strip().replace("{@}", chosen))))
                 .toArray(Graph.Line[]::new);
         String choice =
                 " It shows the three worst pods now, and the five with the highest peaks, one for each workload."
@@ -49,8 +55,7 @@ record WorstPods(Variable now, Variable peak) {
                 name, "namespace, pod", "topk(%d, topk by (namespace, stem) (1, %s))".formatted(count, stems));
     }
 
-    private static String highest(String expression, String matchers, String range) {
-        return SELECTOR.matcher(expression)
-                .replaceAll("max_over_time($1" + Matcher.quoteReplacement("{" + matchers + "}[" + range + "])"));
+    private static String highest(String expression, String range) {
+        return SELECTOR.matcher(expression).replaceAll("max_over_time($0[" + Matcher.quoteReplacement(range) + "])");
     }
 }

@@ -1,7 +1,5 @@
 package io.kubepods.lab.node;
 
-import java.util.stream.Collectors;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +8,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +34,7 @@ class SpikesLiveTest {
         lab = new NodeLab("spikes");
         lab.shareInstallCommands(Repository.path("README.md"), "readme.sh");
         lab.shareQuery("increase(kubepods_ooms_total", "ooms.promql");
-lab.shareQuery("unreclaimable_max_ratio", "shares.promql");
+        lab.shareQuery("unreclaimable_max_ratio", "shares.promql");
         lab.runCluster();
     }
 
@@ -110,7 +110,7 @@ lab.shareQuery("unreclaimable_max_ratio", "shares.promql");
         System.out.println("The working set after each kill: " + highestAfter("kills", "working_set"));
 
         assertEquals(Collections.nCopies(10, LIMIT_OF_KILLED), highestAfter("kills", "working_set_max"));
-assertEquals(Collections.nCopies(10, 1.0), highestAfter("kills", "share"));
+        assertEquals(Collections.nCopies(10, 1.0), highestAfter("kills", "share"));
     }
 
     @Test

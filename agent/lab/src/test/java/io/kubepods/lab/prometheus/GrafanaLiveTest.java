@@ -87,6 +87,7 @@ class GrafanaLiveTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
+        Files.createDirectories(PICTURES);
         Path site = directory.resolve("site");
         run("npm", "install", "--no-save", "--prefer-offline");
         run("node", "build.js", site.toString());
@@ -113,7 +114,6 @@ class GrafanaLiveTest {
 
     @Test
     void drawsEveryDashboard() throws Exception {
-        Files.createDirectories(PICTURES);
         List<String> faults = new ArrayList<>();
         for (Dashboard dashboard : Dashboard.all()) {
             String uid = dashboard.uid();
@@ -265,7 +265,6 @@ class GrafanaLiveTest {
                 time,
                 prometheus);
         Seen calm = drawOnLaptop(json("kubepods-cluster"), view(time, "", ""));
-        picture(calm, "kubepods-cluster-calm", LAPTOP);
         assertEquals(
                 Map.of(
                         "Open alerts: 0",
@@ -287,6 +286,23 @@ class GrafanaLiveTest {
                         .colors
                         .get("Memory / limit: 100%"));
         assertEquals(Map.of(": No data", grey), draw(json("kubepods-cluster"), view(time + 3_600, "", "")).colors);
+    }
+
+    @Test
+    void theLinesOfReplicasStayOutOfTheLegend() throws Exception {
+        Seen seen = drawOnLaptop(json("kubepods-pod"), view(END, "web", "basket.*|exports.*"));
+        picture(seen, "kubepods-pod-several", LAPTOP);
+        seen.assertHas("Working set: exports peak");
+        assertFalse(seen.has("Working set: exports in"), seen::toString);
+    }
+
+    /** Grafana's data source keeps empty results. Without its last row, the table of alerts would only have a header. */
+    @Test
+    void aTableWithSeveralQueriesKeepsItsHeaderWithoutResults() throws Exception {
+        ObjectNode without =
+                (ObjectNode) JSON.readTree(json("kubepods-cluster").toString().replace("vector(1)", "none"));
+        draw(without, view(BEGIN - 3_600, "", ""));
+        assertEquals("What to change", browser.evaluate("document.querySelector('[role=columnheader]').textContent"));
     }
 
     @Test
