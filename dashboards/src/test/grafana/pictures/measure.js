@@ -33,6 +33,9 @@ export function faults() {
     if (title && (title.scrollWidth > title.clientWidth || isCut(title))) {
       found.push('cuts its title');
     }
+    if ([...panel.querySelectorAll('[data-color]')].some(overflows)) {
+      found.push('cuts a tile');
+    }
     return found.map(fault => `${panel.dataset.panel}: ${fault}`);
   });
 }
@@ -61,6 +64,13 @@ function isCut(cell) {
     }
   }
   return false;
+}
+
+/** Large digits are higher than their line, so only the tile's own edges count. */
+function overflows(tile) {
+  const content = document.createRange();
+  content.selectNodeContents(tile);
+  return !fits(box(content), box(tile));
 }
 
 const fits = (inner, outer) =>

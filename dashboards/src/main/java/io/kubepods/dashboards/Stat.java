@@ -73,11 +73,8 @@ record Stat(String title, String description, Size size, Shape shape, EmptyText 
     private Map<String, Object> tileOptions() {
         Map<String, Object> options = object("colorMode", "background_solid", "graphMode", "none");
         options.putAll(object("justifyMode", "center", "orientation", "auto", "wideLayout", false));
-        if (tiles.size() == 1) {
-            options.put("textMode", "value");
-        } else {
-            options.putAll(object("textMode", "value_and_name", "text", object("titleSize", 13, "valueSize", 36)));
-        }
+        options.put("textMode", tiles.size() > 1 ? "value_and_name" : "value");
+        options.put("text", object("titleSize", 13));
         return options;
     }
 

@@ -460,6 +460,15 @@ class GrafanaLiveTest {
         }
     }
 
+    @Test
+    void findsATileThatIsCut() throws Exception {
+        ObjectNode dashboard = json("kubepods-pod");
+        dashboard.withObject("/panels/0/options/text").put("valueSize", 60);
+        assertEquals(
+                List.of("Kills and peaks in the time range: cuts a tile"),
+                drawOnLaptop(dashboard, view(END, "web", "suggest.*")).faults);
+    }
+
     private static List<String> faultsAfter(String text, String replacement) throws Exception {
         ObjectNode dashboard = json("kubepods-requests");
         ObjectNode table = ((ObjectNode) dashboard.at("/panels/2")).put("title", "Table");
