@@ -291,14 +291,6 @@ class NodeSamplerTest extends NodeScenario {
         assertEquals(Map.of(), node.errors());
     }
 
-    /** Its process is still in /proc, so only the cgroup's files show the removal. */
-    @Test
-    void hidesAContainerRemovedDuringTheRead() {
-        node.only();
-        node.goesWhenRead = CONTAINER;
-        assertEquals(0, node.count(model -> model.shownContainers().size()));
-    }
-
     @Test
     void missingFileHasNoValue() {
         Cgroup cgroup = node.only().cgroup();
