@@ -205,7 +205,7 @@ groups:
   - record: namespace_pod_container:kubepods_cpu_throttle_ratio_max:max5m
     expr: max_over_time(kubepods_container_cpu_throttle_ratio_max[5m])
 
-# The conditions of the alerts that wait before they fire. A range outlasts a deleted pod, so each also needs a current series, or one of the last two minutes.
+# The conditions of the alerts that wait before they fire.
 - name: kubepods-exporter.conditions
   rules:
   - record: namespace_pod:kubepods_alert:condition
@@ -248,7 +248,6 @@ groups:
     labels: {alertname: KubepodsCpuContention, problem: cpu_contention}
     expr: |
       avg_over_time(kubepods_container_cpu_contention_ratio[5m]) > 0.25
-      and last_over_time(kubepods_container_memory_working_set_bytes[2m])
       unless on (cluster, instance, namespace, pod, container) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="reclaiming"}
 
   - record: namespace_pod:kubepods_alert:condition
@@ -257,7 +256,6 @@ groups:
       rate(kubepods_pod_memory_events_total{event="max"}[5m]) > 1
       and ignoring (event, resource)
         rate(kubepods_pod_pressure_stalled_seconds_total{resource="memory"}[5m]) > 0.05
-      and last_over_time(kubepods_pod_memory_events_total{event="max"}[2m])
 
   - record: namespace_pod:kubepods_alert:condition
     labels: {alertname: KubepodsMemoryGrows, problem: memory_grows}
@@ -318,9 +316,6 @@ groups:
           or increase(kubepods_container_cpu_throttle_ticks_total{throttled="few"}[1h:1m])
         ) > 300
         unless on (cluster, instance, namespace, pod, container) namespace_pod_container:kubepods_throttled_periods:ratio5m > 0.25
-      )
-      and ignoring (throttled) (
-        last_over_time(kubepods_container_cpu_throttle_tick_ratio_count[2m]) or last_over_time(kubepods_container_cpu_throttle_ticks_total[2m])
       )
       unless time() - kubepods_container_start_time_seconds < 3600
       unless on (cluster, instance, namespace, pod, container) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="heap_full"}
@@ -842,7 +837,7 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentblind
 
   - alert: KubepodsAgentLagging
-    expr: increase(kubepods_agent_ticks_skipped_total[15m]) > 30 and last_over_time(kubepods_agent_ticks_skipped_total[2m])
+    expr: increase(kubepods_agent_ticks_skipped_total[15m]) > 30
     for: 15m
     labels: {severity: warning}
     annotations:
@@ -851,7 +846,7 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentlagging
 
   - alert: KubepodsAgentForgetful
-    expr: increase(kubepods_agent_state_file_errors_total[15m]) > 0 and last_over_time(kubepods_agent_state_file_errors_total[2m])
+    expr: increase(kubepods_agent_state_file_errors_total[15m]) > 0
     for: 15m
     labels: {severity: warning}
     annotations:

@@ -959,7 +959,6 @@ tests:
   interval: 1m
   input_series:
   - {series: 'kubepods_container_cpu_contention_ratio{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c"}', values: '0.5+0x60'}
-  - {series: 'kubepods_container_memory_working_set_bytes{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c"}', values: '1x60'}
   alert_rule_test:
   - alertname: KubepodsCpuContention
     eval_time: 30m
@@ -973,7 +972,6 @@ tests:
   interval: 1m
   input_series:
   - {series: 'kubepods_container_cpu_contention_ratio{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c"}', values: '0+0x24 0.9+0x5'}
-  - {series: 'kubepods_container_memory_working_set_bytes{job="kubepods-exporter", instance="n1", namespace="shop", pod="p", container="c"}', values: '1x60'}
   alert_rule_test:
   - {alertname: KubepodsCpuContention, eval_time: 30m, exp_alerts: []}
 - name: "KubepodsPodStorageNearLimit: 950 MB of 1 GB"

@@ -60,7 +60,6 @@ tests:
   - {series: 'kubepods_pod_pressure_stalled_seconds_total{pod="waits", resource="memory"}', values: '0+6x30'}
   - {series: 'kubepods_container_problem{pod="rereads", container="c", problem="reclaiming", severity="warning"}', values: '1x30'}
   - {series: 'kubepods_container_cpu_contention_ratio{pod="rereads", container="c"}', values: '0.5x30'}
-  - {series: 'kubepods_container_memory_working_set_bytes{pod="rereads", container="c"}', values: '1x60'}
   - {series: 'kubepods_container_problem{pod="heap", container="c", problem="heap_full", severity="warning"}', values: '1x30'}
   - {series: 'namespace_pod_container:kubepods_throttled_periods:ratio5m{pod="heap", container="c"}', values: '1x30'}
   - {series: 'namespace_pod_container:kubepods_cpu_utilisation:ratio5m{pod="heap", container="c"}', values: '1x30'}

@@ -3,12 +3,10 @@ groups:
 - name: kubepods-exporter.plain
   rules:
   # The average bridges a calm minute, and a failed scrape. The second line is for a CPU limit of the whole pod.
-  # The last line ends the wait if the container is gone, because its average would stay for five minutes.
   - alert: KubepodsThrottleRatioHigh
     expr: |
-      (avg_over_time(kubepods_container_cpu_throttle_ratio[5m]) > 0.25
-        or avg_over_time(kubepods_container_cpu_throttle_ratio_by_pod[5m]) > 0.25)
-      and last_over_time(kubepods_container_memory_working_set_bytes[2m])
+      avg_over_time(kubepods_container_cpu_throttle_ratio[5m]) > 0.25
+      or avg_over_time(kubepods_container_cpu_throttle_ratio_by_pod[5m]) > 0.25
     for: 15m
     labels: {severity: warning}
     annotations:

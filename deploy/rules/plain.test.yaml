@@ -7,9 +7,6 @@ tests:
   input_series:
   - series: kubepods_container_cpu_throttle_ratio{namespace="shop", pod="api-0", container="api"}
     values: 0.8x8 0 0.8x8 0 0.8x8
-  - &runs
-    series: kubepods_container_memory_working_set_bytes{namespace="shop", pod="api-0", container="api"}
-    values: 1x30
   alert_rule_test: &throttled
   - {eval_time: 14m, alertname: KubepodsThrottleRatioHigh}
   - eval_time: 17m
@@ -26,8 +23,6 @@ tests:
   input_series:
   - series: kubepods_container_cpu_throttle_ratio{namespace="shop", pod="api-0", container="api"}
     values: 0.8x8 stale 0.8x8 stale 0.8x8
-  - series: kubepods_container_memory_working_set_bytes{namespace="shop", pod="api-0", container="api"}
-    values: 1x8 stale 1x8 stale 1x8
   alert_rule_test: *throttled
 
 - name: the pod's limit throttles it
@@ -37,7 +32,6 @@ tests:
     values: 0x20
   - series: kubepods_container_cpu_throttle_ratio_by_pod{namespace="shop", pod="api-0", container="api"}
     values: 0.8x20
-  - *runs
   alert_rule_test: *throttled
 
 - name: a busy start and a low ratio are quiet
@@ -45,20 +39,8 @@ tests:
   input_series:
   - series: kubepods_container_cpu_throttle_ratio{namespace="shop", pod="api-0", container="api"}
     values: 1x5 0.2x20
-  - *runs
   alert_rule_test:
   - {eval_time: 17m, alertname: KubepodsThrottleRatioHigh}
-
-- name: Jobs are throttled for 12 minutes, and deleted
-  interval: 1m
-  input_series:
-  - {series: 'kubepods_container_cpu_throttle_ratio{pod="own-limit"}', values: 0.8x12 stale}
-  - {series: 'kubepods_container_memory_working_set_bytes{pod="own-limit"}', values: 1x12 stale}
-  - {series: 'kubepods_container_cpu_throttle_ratio_by_pod{pod="pod-limit"}', values: 0.8x12 stale}
-  - {series: 'kubepods_container_memory_working_set_bytes{pod="pod-limit"}', values: 1x12 stale}
-  promql_expr_test:
-  - {expr: 'count(count_over_time(ALERTS{alertstate="pending"}[30m]))', eval_time: 30m, exp_samples: [{labels: '{}', value: 2}]}
-  - {expr: 'count_over_time(ALERTS{alertstate="firing"}[30m])', eval_time: 30m}
 
 - name: each kill alerts, and a lost state file does not
   interval: 1m
