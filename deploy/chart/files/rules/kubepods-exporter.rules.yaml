@@ -5,6 +5,8 @@
 #
 # Descriptions look up values with the template function query. Each such line adds nothing if its value is missing, and can be deleted.
 #
+# The factor 1 drops the labels of Prometheus' feature type-and-unit-labels, so that both sides of an operator match.
+#
 # An alert about a pod has three steps: its own rule for kubepods_alert:condition, the shared rule kubepods_alert:owned, and the alert with its
 # words. Search for the alert's name to find its condition. A healthy pod has none of these series.
 groups:
@@ -17,7 +19,7 @@ groups:
       / (increase(kubepods_container_cpu_periods_total[5m]) > 30 / kubepods_container_cpu_limit_period_seconds)
   # CPU usage divided by the lowest limit of the container and its ancestors.
   - record: namespace_pod_container:kubepods_cpu_utilisation:ratio5m
-    expr: rate(kubepods_container_cpu_usage_seconds_total[5m]) / kubepods_container_cpu_effective_limit_cores
+    expr: rate(kubepods_container_cpu_usage_seconds_total[5m]) / (1 * kubepods_container_cpu_effective_limit_cores)
   - record: namespace_pod_container:kubepods_working_set:ratio
     expr: kubepods_container_memory_working_set_bytes / kubepods_container_memory_limit_bytes
 
@@ -197,9 +199,9 @@ groups:
   - record: namespace_pod:kubepods_memory_working_set_bytes:max5m
     expr: max_over_time(kubepods_pod_memory_working_set_bytes[5m])
   - record: namespace_pod_container:kubepods_cpu_usage_seconds:rate5m
-    expr: rate(kubepods_container_cpu_usage_seconds_total[5m]) and last_over_time(kubepods_container_cpu_effective_limit_cores[5m])
+    expr: rate(kubepods_container_cpu_usage_seconds_total[5m]) and count_over_time(kubepods_container_cpu_effective_limit_cores[5m])
   - record: namespace_pod_container:kubepods_memory_working_set_bytes:max5m
-    expr: max_over_time(kubepods_container_memory_working_set_bytes[5m]) and last_over_time(kubepods_container_memory_limit_bytes[5m])
+    expr: max_over_time(kubepods_container_memory_working_set_bytes[5m]) and count_over_time(kubepods_container_memory_limit_bytes[5m])
   - record: namespace_pod_container:kubepods_cpu_throttle_ratio:avg5m
     expr: avg_over_time(kubepods_container_cpu_throttle_ratio[5m])
   - record: namespace_pod_container:kubepods_cpu_throttle_ratio_max:max5m
@@ -225,7 +227,7 @@ groups:
       (
         max without (container) (avg_over_time(kubepods_container_cpu_throttle_ratio_by_pod[5m])) > 0.25
         and rate(kubepods_pod_cpu_throttled_seconds_total[5m]) > 0.1
-        and rate(kubepods_pod_cpu_usage_seconds_total[5m]) / kubepods_pod_cpu_limit_cores > 0.2
+        and rate(kubepods_pod_cpu_usage_seconds_total[5m]) / (1 * kubepods_pod_cpu_limit_cores) > 0.2
       )
       unless time() - min without (container) (kubepods_container_start_time_seconds) < 300
       unless on (cluster, instance, namespace, pod) ALERTS{alertname="KubepodsProblem", alertstate="firing", problem="heap_full"}
@@ -365,8 +367,8 @@ groups:
     labels: {alertname: KubepodsRestartsWhileThrottled, problem: probe_failed}
     expr: |
       sum without (cause, throttled) (
-        (kubepods_container_terminations_total - kubepods_container_terminations_total offset 1h >= 0 or kubepods_container_terminations_total)
-        and kubepods_container_termination_last_timestamp_seconds{throttled="true", cause=~"killed|error|exited|unknown"} > time() - 900
+        (kubepods_container_terminations_total - kubepods_container_terminations_total offset 1h >= 0 or 1 * kubepods_container_terminations_total)
+        and time() - kubepods_container_termination_last_timestamp_seconds{throttled="true", cause=~"killed|error|exited|unknown"} < 900
       ) > 1
       unless on (cluster, instance, namespace, pod) last_over_time(kubepods_pod_accepted{problem=~"killed|error|exited|ended"}[20m])
 
@@ -610,7 +612,7 @@ groups:
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#pod_throttled
 
-  # The delay is the value of the agent's alert. During an overload, the gauge of the delay has only an upper bound.
+  # The delay is the value of the agent's alert. During an overload, the gauge of the delay has only the time for which the container was stopped.
   - alert: KubepodsThrottledTooLong
     expr: max without (problem) (namespace_pod:kubepods_alert:owned{alertname="KubepodsThrottledTooLong"})
     for: 15m
@@ -792,10 +794,10 @@ groups:
   - alert: KubepodsNodeNearEviction
     expr: |
       (
-        kubepods_node_memory_until_eviction_bytes
+        1 * kubepods_node_memory_until_eviction_bytes
         or kubepods_node_memory_available_bytes - (kubepods_node_memory_eviction_threshold_bytes > 0)
       )
-      / kubepods_node_memory_capacity_bytes < 0.03
+      / (1 * kubepods_node_memory_capacity_bytes) < 0.03
     for: 5m
     labels: {severity: warning}
     annotations:

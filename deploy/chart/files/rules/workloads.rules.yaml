@@ -375,7 +375,7 @@ groups:
           zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
         floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[<<HOLD>>]) + 0.5)
         or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[<<HOLD>>]))
-      or last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload=""}[<<HOLD>>])
+      or 1 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload=""}[<<HOLD>>])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the CPUs of {{ or $labels.node $labels.instance "its nodes" }}.'
@@ -401,7 +401,7 @@ groups:
             zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch<<NODE_LABELS>>) (
           ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[<<HOLD>>]) / 2^20)
           or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[<<HOLD>>])))
-      or last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload=""}[<<HOLD>>])
+      or 1 * last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload=""}[<<HOLD>>])
     labels: {severity: warning}
     annotations:
       summary: '{{ with $labels.culprit }}{{ . }} makes pods wait{{ else }}Pods keep waiting{{ end }} for the memory of {{ or $labels.node $labels.instance "its nodes" }}.'

@@ -115,6 +115,19 @@ class RulesTest {
         }
     }
 
+    @Test
+    void everyRuleWorksWithTheTypeLabelsOfPrometheus3() throws IOException {
+        assertTrue(TypeLabels.hasMismatch("rate(a[5m]) > 1 and last_over_time(b[5m])"));
+        List<String> mismatches = new ArrayList<>();
+        for (Path file : List.of(Rules.FILE, Rules.PLAIN, Rules.PORTABLE, Rules.WORKLOADS)) {
+            Rules.all(file).stream()
+                    .map(rule -> text(rule, "expr"))
+                    .filter(TypeLabels::hasMismatch)
+                    .forEach(mismatches::add);
+        }
+        assertEquals(List.of(), mismatches);
+    }
+
     /** The limit of Mimir, Grafana Cloud and Azure. */
     @Test
     void noGroupHasMoreThanTwentyRules() throws IOException {

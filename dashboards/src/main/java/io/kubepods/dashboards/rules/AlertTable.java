@@ -296,7 +296,8 @@ final class AlertTable {
         if (byWorkload) {
             String matchers = is(alert) + NOT_MUTED + HAS_OWN_NAMESPACE;
             String values = toSetOrZero(resource, matchers + ", workload!=\"\"", HOLD);
-            query = (resource == CPU ? join("min", values) : highest(values)) + "\nor "
+            // The factor drops the label __type__ of Prometheus 3, which the left side lacks.
+            query = (resource == CPU ? join("min", values) : highest(values)) + "\nor 1 * "
                     + series(matchers + ", workload=\"\"", HOLD);
             waiting = "{{ if $labels.workload }}Other pods wait.{{ else }}" + waiting + "{{ end }}";
             node = "{{ or $labels.node $labels.instance \"its nodes\" }}";
