@@ -33,6 +33,7 @@ class OomEndsTest extends EndsNode {
         " 2, 137, OOMKilled, oom,        working set jumped from 80Mi to 1Gi",
         " 2, 137, Error,     oom,        The pod's status does not show the OOM kill",
         " 2, 143, OOMKilled, killed oom, 'Its status says OOMKilled, but it had survived an OOM kill'",
+        "30, 137, OOMKilled, killed oom, it had survived an OOM kill",
         "70, 137, OOMKilled, killed oom, it had survived an OOM kill 1 min before",
     })
     void theKernelDecidesWhatWasAnOomKill(int secondsLater, int code, String reason, String causes, String words) {
@@ -41,6 +42,21 @@ class OomEndsTest extends EndsNode {
         end("", "", exit(1, code, reason));
         assertEquals(causes, causes());
         assertHas(words, line());
+        assertEquals(1, counted());
+    }
+
+    /** The container 9 is the sandbox. */
+    @ParameterizedTest
+    @CsvSource({"1, 12, 137, oom", "1, 30, 137, oom", "9, 30, 137, oom", "1, 30, 1, error oom", "1, 40, 137, killed oom"
+    })
+    void onAThrashingNodeTheVictimExitsLate(int container, int secondsLater, int code, String causes) {
+        node.add(uid(1), id(9));
+        node.writeEvents(containerPath(1, 9));
+        ticks(5);
+        node.count(containerPath(1, container), PlainNode.Event.OOM_KILL, 1);
+        ticks(secondsLater);
+        end("", "", exit(1, code, "Error"));
+        assertEquals(causes, causes());
         assertEquals(1, counted());
     }
 

@@ -17,6 +17,9 @@ public final class Causes {
     /** A process may notice that its child was killed, and then end by itself. */
     private static final Duration OOM_TO_EXIT = Duration.ofSeconds(10);
 
+    /** A node without memory thrashes, and the process that it has killed can need this long to exit. */
+    private static final Duration NODE_OOM_TO_EXIT = Duration.ofSeconds(30);
+
     /** Between the API server and the node. */
     private static final int CLOCK_SKEW_SECONDS = 2;
 
@@ -48,7 +51,7 @@ public final class Causes {
                 && (oom.container().isEmpty()
                         || !oom.hasName()
                         || oom.container().equals(name))
-                && !oom.time().isBefore(time.minus(OOM_TO_EXIT))
+                && !oom.time().isBefore(time.minus(longestTime(oom, exit)))
                 && !oom.time().isAfter(time.plus(OOM_TO_EXIT).plus(late));
     }
 
@@ -56,12 +59,22 @@ public final class Causes {
      * The kernel's counters decide. The status may say OOMKilled for a container that survived the kill of a child (kubernetes#140716), and Error for
      * one that was OOM-killed. The OOM killer never sends SIGTERM.
      *
-     * @param sinceOom from the last OOM kill in this container to its end; null if there was none
+     * @param oom the last OOM kill in this container
+     * @param sinceOom from that kill to the container's end
      */
-    public static boolean isOom(ContainerExit exit, @Nullable Duration sinceOom) {
-        return sinceOom == null
-                ? exit.isOomKilled() && exit.code() == ContainerExit.SIGKILL
-                : exit.code() != 0 && exit.code() != ContainerExit.SIGTERM && sinceOom.compareTo(OOM_TO_EXIT) <= 0;
+    static boolean isOom(ContainerExit exit, OomIncident oom, Duration sinceOom) {
+        return exit.code() != 0
+                && exit.code() != ContainerExit.SIGTERM
+                && sinceOom.compareTo(longestTime(oom, exit)) <= 0;
+    }
+
+    /** For a container without a known kill. */
+    public static boolean isOom(ContainerExit exit) {
+        return exit.isOomKilled() && exit.code() == ContainerExit.SIGKILL;
+    }
+
+    private static Duration longestTime(OomIncident oom, ContainerExit exit) {
+        return oom.cause().isOfNode() && exit.code() == ContainerExit.SIGKILL ? NODE_OOM_TO_EXIT : OOM_TO_EXIT;
     }
 
     /** The cause of an end that is no OOM kill; null if the end is normal. */

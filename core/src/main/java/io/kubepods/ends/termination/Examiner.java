@@ -69,8 +69,9 @@ final class Examiner {
                 wasWatched);
         OomIncident oom = own.map(Termination::oom)
                 .orElseGet(() -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
-        boolean isOom =
-                Causes.isOom(status, oom == null ? null : clock.age(oom.time()).minus(clock.age(time)));
+        boolean isOom = oom == null
+                ? Causes.isOom(status)
+                : Causes.isOom(status, oom, clock.age(oom.time()).minus(clock.age(time)));
         if (!isSettled && !(isOom && oom != null)) {
             return false;
         }

@@ -38,8 +38,8 @@ record KillMatcher(
                 .sorted(Comparator.comparing(Termination::hasExit));
         // The instance may have survived its own kill, and then have had one that only its pod has counted.
         return Stream.concat(own, unassigned)
-                .min(Comparator.comparing(
-                        each -> !Causes.isOom(exit, Duration.between(oom(each).time(), time))));
+                .min(Comparator.comparing(each -> !Causes.isOom(
+                        exit, oom(each), Duration.between(oom(each).time(), time))));
     }
 
     static String containerId(Termination kill) {

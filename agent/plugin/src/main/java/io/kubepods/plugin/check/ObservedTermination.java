@@ -175,7 +175,7 @@ record ObservedTermination(Problem problem, Termination facts, boolean isRecorde
             return null;
         }
         Instant time = Objects.requireNonNullElse(exit.finishedAt(), pod.created());
-        boolean isOom = Causes.isOom(exit, null);
+        boolean isOom = Causes.isOom(exit);
         boolean isStopped = pod.parsed().lifecycle().disruption() != null && instance.current();
         if (!isOom && (isStopped || wasDeleted(pod, instance, exit, time))) {
             return null;
