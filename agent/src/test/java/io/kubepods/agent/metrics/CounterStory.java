@@ -67,6 +67,9 @@ final class CounterStory implements AutoCloseable {
 
     private final Map<String, Integer> terminations = new HashMap<>();
 
+    /** The cgroups of the instances that had a kill or have failed, by pod and container. Each can end only once. */
+    private final Map<List<String>, Set<String>> harmed = new HashMap<>();
+
     private record Scraper(int interval, int phase, Increases increases, Map<Sample, Integer> firstSeen) {}
 
     private record Labels(String pod, String container, String cause) {
@@ -112,6 +115,7 @@ final class CounterStory implements AutoCloseable {
                 host.run("shop", "api-0"), host.runWithSidecar("shop", "web-0"), host.run("shop", "evicted-0")));
         PlainNode.upwards(PlainNode.BURSTABLE).forEach(host.node::writeEvents);
         pass(70);
+        noteHarm(pods.get(2), pods.get(2).main);
         pods.remove(2).evict();
         count(terminations, "evicted-0");
         kill(pods.get(0), pods.get(0).main, TestContainer::oomKill);
@@ -135,6 +139,33 @@ final class CounterStory implements AutoCloseable {
             assertEquals(Set.of(), countersNotSeenBy(scraper));
             checkKills(scraper);
         }
+    }
+
+    /** An exit may have the cause oom or unknown, but must not count for both. */
+    private void checkExits(Scraper scraper) {
+        Map<List<String>, Double> counted = new HashMap<>();
+        scraper.increases.bySeries().forEach((series, increase) -> {
+            if (series.name().equals("kubepods_container_terminations_total")) {
+                List<String> container = List.of(series.label("pod"), series.label("container"));
+                counted.merge(container, scraper.increases.firstValue(series) + increase, Double::sum);
+            }
+        });
+        List<String> running = runningCgroups();
+        counted.forEach((container, count) -> {
+            long ended = harmed.getOrDefault(container, Set.of()).stream()
+                    .filter(each -> !running.contains(each))
+                    .count();
+            assertTrue(
+                    count <= ended,
+                    "seed " + seed + " has counted " + count + " exits of " + ended + " in " + container);
+        });
+    }
+
+    private List<String> runningCgroups() {
+        return pods.stream()
+                .flatMap(pod -> pod.containers.stream())
+                .map(TestContainer::path)
+                .toList();
     }
 
     private void checkKills(Scraper scraper) {
@@ -224,6 +255,7 @@ final class CounterStory implements AutoCloseable {
             case 0, 1 -> kill(pod, container, TestContainer::oomKill);
             case 2, 3 -> kill(pod, container, TestContainer::killProcess);
             case 4 -> {
+                noteHarm(pod, container);
                 container.restart(1, "Error");
                 count(terminations, pod.name);
             }
@@ -238,7 +270,13 @@ final class CounterStory implements AutoCloseable {
         }
     }
 
+    private void noteHarm(TestPod pod, TestContainer container) {
+        harmed.computeIfAbsent(List.of(pod.name, container.name), unused -> new TreeSet<>())
+                .add(container.path());
+    }
+
     private void kill(TestPod pod, TestContainer container, Consumer<TestContainer> how) throws IOException {
+        noteHarm(pod, container);
         how.accept(container);
         trueKills.add(new Kill(new Labels(pod.name, container.name, "container_limit"), host.second()));
         count(kills, pod.name);
@@ -256,10 +294,7 @@ final class CounterStory implements AutoCloseable {
 
     private void pass(int seconds) throws IOException {
         for (int i = 0; i < seconds; i++) {
-            files.advance(pods.stream()
-                    .flatMap(pod -> pod.containers.stream())
-                    .map(TestContainer::path)
-                    .toList());
+            files.advance(runningCgroups());
             blindSeconds.set(host.second(), !isApiUp || !host.agent.isRunning());
             host.pass(1);
             for (Scraper scraper : scrapers) {
@@ -281,6 +316,9 @@ final class CounterStory implements AutoCloseable {
                     () -> series + " has risen by " + increase + " instead of " + most + " at second " + host.second()
                             + " of seed " + seed);
         });
+        if (!losesState) {
+            checkExits(scraper);
+        }
     }
 
     private double trueIncrease(Sample series, double first, int seconds) {
