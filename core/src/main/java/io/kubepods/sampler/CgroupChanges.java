@@ -8,6 +8,7 @@ import io.kubepods.linux.kernel.KernelDirectory;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
+import java.time.Instant;
 import java.util.List;
 
 /** Finds new, renamed and removed cgroups, and tells each part about them. */
@@ -39,8 +40,17 @@ final class CgroupChanges implements CgroupListener, PodFacts {
     void updateNames() {
         if (parts.model.mayNeedNames(parts.pods)) {
             List<PodState> changed = parts.model.refreshNames(parts.pods);
+            changed.forEach(pod -> pod.containers().forEach(this::setAge));
             parts.oomLedger.updateNames(changed);
             parts.listener.afterPodsChanged(changed);
+        }
+    }
+
+    private void setAge(ContainerState container) {
+        Pod.Container status = container.container();
+        Instant startedAt = status == null ? null : status.startedAt();
+        if (startedAt != null) {
+            container.cpu().setAge(parts.wallMillis.getAsLong() - startedAt.toEpochMilli(), walkedAt);
         }
     }
 

@@ -104,7 +104,7 @@ final class ContainerFamilies {
         all.add("kubepods_container_cpu_throttle_delay_seconds", ContainerFamilies::delay)
                 .help(
                         "Estimate of the longest delay that the container's or its pod's CPU limit caused in the last minute. No series without throttling. "
-                                + "While the container does not catch up, this is an upper bound: the time for which the limit has stopped it. Batch work and a container's first five minutes get no such bound.");
+                                + "While the container does not catch up, this is the time for which the limit has stopped it within the last minute. Only pods with a sign of a client get that value, and not in a container's first five minutes.");
         all.add(
                         "kubepods_container_cpu_throttle_ratio_by_pod",
                         container -> container.throttling().ratioByPod())
@@ -139,12 +139,13 @@ final class ContainerFamilies {
         all.pressure(Map.of("cpu", Extra.CPU_PRESSURE, "io", Extra.IO_PRESSURE));
     }
 
-    /** Batch work without clients is meant to use its whole limit. With a bound, it would lead every list of delays. */
+    /** A worker is meant to use its whole limit. With its stopped time, it would lead every list of delays. */
     private static double delay(ContainerState container) {
         LimitDelays delays = container.cpu().limitDelays();
-        boolean showsBound = delays.isAtLimit() && Clients.of(container.pod().fromApi()) != Clients.NONE;
+        boolean isOverloadedServer =
+                delays.isAtLimit() && Clients.of(container.pod().fromApi()) == Clients.LIKELY;
         return Delay.roundUp(
-                showsBound ? delays.boundSeconds() : container.cpu().delaySeconds());
+                isOverloadedServer ? delays.stoppedSeconds() : container.cpu().delaySeconds());
     }
 
     private static void memory(CgroupFamilies<ContainerState> all) {

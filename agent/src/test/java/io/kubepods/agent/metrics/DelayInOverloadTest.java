@@ -1,20 +1,25 @@
 package io.kubepods.agent.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
+import io.kubepods.Repository;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.model.kubelet.Pod;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The delay of a container that does not catch up. Its limit of 200m stops it for 0.8 s in each second. */
 class DelayInOverloadTest {
@@ -49,7 +54,7 @@ class DelayInOverloadTest {
 
     @Test
     void itIsTheStoppedTimeOfAtMostAMinute() throws IOException {
-        afterItsStart(node.run("shop", "api-0")).throttle(10_000);
+        afterItsStart(node.run("shop", "api-0").withPort()).throttle(10_000);
         expectAfter(12, 9.6);
         expectAfter(28, 32);
         expectAfter(200, 48);
@@ -57,7 +62,7 @@ class DelayInOverloadTest {
 
     @Test
     void itNeverVanishesUntilAMinuteAfterTheOverload() throws IOException {
-        afterItsStart(node.run("shop", "api-0")).throttle(900);
+        afterItsStart(node.run("shop", "api-0").withPort()).throttle(900);
         node.pass(10);
         for (int second = 10; second < 148; second++) {
             node.pass(1);
@@ -70,38 +75,77 @@ class DelayInOverloadTest {
     /** A busy node interrupts a streak, because the container then gets less than its quota. */
     @Test
     void aPeriodWithoutThrottlingIsNoCatchUp() throws IOException {
-        TestPod pod = afterItsStart(node.run("shop", "api-0"));
+        TestPod pod = afterItsStart(node.run("shop", "api-0").withPort());
         pod.throttle(1_200);
         node.pass(120);
         node.repeat(60, 3, () -> pod.throttle(28));
         assertTrue(delays().get(0) > 40, delays()::toString);
     }
 
-    @Test
-    void batchWorkHasABoundOnlyWithClients() throws IOException {
-        TestPod job = afterItsStart(node.runJob("ci", "build-1"));
-        job.throttle(10_000);
+    @ParameterizedTest
+    @ValueSource(strings = {"Job", "ReplicaSet"})
+    void aWorkerHasItOnlyWithASignOfAClient(String kind) throws IOException {
+        TestPod worker = afterItsStart(node.run(kind, "shop", "worker-1"));
+        worker.throttle(10_000);
         node.pass(100);
         assertEquals(List.of(), delays());
 
-        job.annotate(Pod.DELAY_THRESHOLD, "1s");
+        worker.annotate(Pod.DELAY_THRESHOLD, "1s");
         expectAfter(1, 48);
     }
 
     @Test
     void aSlowStartHasNone() throws IOException {
         node.pass(2);
-        node.run("shop", "api-0").throttle(2_900);
+        node.run("shop", "api-0").withPort().throttle(2_900);
         for (int seconds = 0; seconds < 400; seconds += 10) {
             node.pass(10);
             assertEquals(List.of(), delays());
         }
     }
 
+    /** A slow start of 290 s. The API server may answer only later. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void aSlowStartFromBeforeTheAgentHasNone(int secondsWithoutApi) throws IOException {
+        node.agent.stop();
+        TestPod pod = node.create("StatefulSet", "shop", "api-0").startNow().withPort();
+        pod.throttle(2_900);
+        node.pass(10);
+        node.setApiUp(secondsWithoutApi == 0);
+        node.startAgent();
+        node.pass(secondsWithoutApi);
+        node.setApiUp(true);
+        for (int seconds = 0; seconds < 400; seconds += 10) {
+            node.pass(10);
+            assertEquals(List.of(), delays());
+        }
+
+        pod.throttle(10_000);
+        expectAfter(100, 48);
+    }
+
+    @Test
+    void anOldContainerHasItSoonAfterTheAgentsStart() throws IOException {
+        node.agent.stop();
+        node.run("shop", "api-0").withPort().throttle(10_000);
+        node.startAgent();
+        expectAfter(21, 16);
+    }
+
+    /** Clients can wait longer than the limit has stopped their server. docs/metrics.md has the metric's help. */
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/numbers.md", "docs/metrics.md"})
+    void theManualSaysWhatItIs(String page) throws IOException {
+        String text = Files.readString(Repository.path(page));
+        assertFalse(text.contains("an upper bound"), page);
+        assertTrue(text.matches("(?s).*the time for which the limit has stopped[^.]* within the last minute.*"), page);
+    }
+
     /** The pod's limit of 200m stops both containers, and neither reaches its own. */
     @Test
     void underALimitOfThePodEachContainerHasAtMostItsOwnWait() throws IOException {
-        TestPod pod = node.runWithSidecar("shop", "api-0");
+        TestPod pod = node.runWithSidecar("shop", "api-0").withPort();
         String podPath = PlainNode.upwards(pod.main.path()).get(1);
         node.node.write(podPath, "cpu.max", "20000 100000\n");
         afterItsStart(pod);

@@ -4,6 +4,8 @@ import io.kubepods.linux.cgroup.CpuMax;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.history.CpuHistory;
 import io.kubepods.measure.history.HourlyIncrease;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Accounts for the CPU of one container. {@link #add} passes the counters of each tick to four parts:
@@ -28,6 +30,9 @@ public final class ContainerCpu {
 
     /** The end of the container's {@linkplain Delay#START first minutes}. */
     private long startEndsAt;
+
+    /** The same by the pod's status, for a container that was there before the agent. */
+    private OptionalLong startEndsByStatus = OptionalLong.empty();
 
     /** @param isSeenFromBirth true if the container was created after the previous tick, so that its counters were 0 then */
     public ContainerCpu(PodCpu pod, boolean isSeenFromBirth) {
@@ -60,6 +65,9 @@ public final class ContainerCpu {
         long throttledPeriods = Math.max(window.newThrottled(), pod.window().newThrottled());
         boolean wasCatchingUp = neighbours.addTick(now, counters.usageMicros(), throttledPeriods, limit.periodMicros());
         limitDelays.addTick(now, counters.usageMicros(), limit, sharesPodLimit, isStarting, wasCatchingUp);
+        if (now - startEndsByStatus.orElse(now) < 0) {
+            limitDelays.forgetStoppedTime(); // also that from before the API has answered
+        }
         addToHistory(now, counters, sharesPodLimit);
     }
 
@@ -70,6 +78,14 @@ public final class ContainerCpu {
             startEndsAt += Delay.START.toNanos();
         }
         neighbours.begin(now, startEndsAt);
+    }
+
+    /** Takes the container's age from the pod's status. Only the first call counts, because the wall clock can be set later. */
+    public void setAge(long ageMillis, long now) {
+        if (!isSeenFromBirth && startEndsByStatus.isEmpty()) {
+            long leftMillis = Math.max(0, Delay.START.toMillis() - Math.max(0, ageMillis));
+            startEndsByStatus = OptionalLong.of(now + TimeUnit.MILLISECONDS.toNanos(leftMillis));
+        }
     }
 
     private void addToHistory(long now, CpuCounters counters, boolean sharesPodLimit) {

@@ -14,7 +14,7 @@ public final class DelayHistory {
 
     final DelayEstimator estimator;
     private final RecentMaxima lastMinute = new RecentMaxima(13, Duration.ofSeconds(5));
-    private final RecentMaxima boundsOfLastMinute = new RecentMaxima(14, Duration.ofSeconds(5)); // outlasts lastMinute
+    private final RecentMaxima stopsOfLastMinute = new RecentMaxima(14, Duration.ofSeconds(5)); // outlasts lastMinute
     private final RecentMaxima minutes = new RecentMaxima(Delay.RARE_MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima burstCores = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima rareBurstCores = new RecentMaxima(Delay.RARE_MINUTES, Duration.ofMinutes(1));
@@ -44,7 +44,7 @@ public final class DelayHistory {
         now = time;
         isAtLimit = estimator.isAtLimit() && window.hasWaited() && !hasEndedLongStreak();
         if (!isStarting) {
-            addBound(window);
+            addStopped(window);
         }
         double seconds = estimator.seconds();
         if (seconds < DelayEstimator.AT_LIMIT_SECONDS) {
@@ -64,11 +64,11 @@ public final class DelayHistory {
     }
 
     /** Under a limit that it shares, the container may have waited less than its pod. */
-    private void addBound(ThrottleWindow window) {
+    private void addStopped(ThrottleWindow window) {
         double estimate = estimator.seconds() < DelayEstimator.AT_LIMIT_SECONDS ? estimator.seconds() : 0;
-        double bound = Math.min(Math.max(estimate, estimator.secondsBehind()), window.throttledMicros() / 1e6);
-        if (bound > 0) {
-            boundsOfLastMinute.add(now, bound);
+        double stopped = Math.min(Math.max(estimate, estimator.secondsBehind()), window.throttledMicros() / 1e6);
+        if (stopped > 0) {
+            stopsOfLastMinute.add(now, stopped);
         }
     }
 
@@ -95,8 +95,12 @@ public final class DelayHistory {
     }
 
     /** Like {@link #seconds}, but a streak that has not ended counts with all its pauses. The container's start does not count. */
-    double boundSeconds() {
-        return boundsOfLastMinute.highest(now);
+    double stoppedSeconds() {
+        return stopsOfLastMinute.highest(now);
+    }
+
+    void forgetStoppedTime() {
+        stopsOfLastMinute.clear();
     }
 
     /** The limit that its recurring bursts need; 0 if none was delayed. */

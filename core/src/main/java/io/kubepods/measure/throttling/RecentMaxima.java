@@ -28,6 +28,10 @@ final class RecentMaxima {
         values[0] = Math.max(values[0], (float) value);
     }
 
+    void clear() {
+        Arrays.fill(values, 0);
+    }
+
     private int spansSinceNewest(long now) {
         return values[0] == 0 ? values.length : (int) Math.min(values.length, (now - newestSince) / spanNanos);
     }
