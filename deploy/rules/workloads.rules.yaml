@@ -84,6 +84,7 @@ groups:
         {{ if eq $labels.resource "ephemeral-storage" }}It exceeded a storage limit, or the node was short of disk space.
         {{- else if eq $labels.resource "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{ end }}
         {{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}
+        {{- if eq $labels.resource "memory" }}{{- range printf `topk(1, last_over_time(kubepods_alert_evicted_working_set_bytes{cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels "cluster") $labels.namespace $labels.workload (index $labels "container") (index $labels "limit") | query }} Pod {{ .Labels.pod }} requested {{ .Labels.pod_request }}, but used {{ .Value | humanize1024 }}. Raise its requests.memory.{{ end }}{{ end }}
         {{- if eq $labels.workload "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert="evicted", cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels "cluster") $labels.namespace $labels.workload (index $labels "container") (index $labels "limit") | query }} One of the pods is {{ .Labels.pod }}.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}

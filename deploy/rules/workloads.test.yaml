@@ -506,3 +506,55 @@ tests:
         summary: "Container c of Deployment shop/browser keeps running out of memory."
         description: "It was killed at least three times at a memory limit of 8Gi (container_limit). Other processes held most of the memory. Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/browser -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+# Only the alert about memory has the amounts, and only for a pod above its request.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="evicted", problem="evicted", resource="memory", namespace="shop", workload_kind="StatefulSet", workload="db", pod="db-0"}', values: '1x2 stale'}
+  - {series: 'kubepods_alert_evicted_working_set_bytes{alert="evicted", problem="evicted", resource="memory", namespace="shop", workload_kind="StatefulSet", workload="db", pod="db-0", pod_request="5Gi"}', values: '16106127360x2 stale'}
+  - {series: 'kubepods_alert{alert="evicted", problem="evicted", resource="ephemeral-storage", namespace="shop", workload_kind="StatefulSet", workload="db", pod="db-1"}', values: '1x2 stale'}
+  - {series: 'kubepods_alert{alert="evicted", problem="evicted", resource="memory", namespace="shop", workload_kind="StatefulSet", workload="modest", pod="modest-0"}', values: '1x2 stale'}
+  alert_rule_test:
+  - eval_time: 29m
+    alertname: KubepodsPodEvicted
+    exp_alerts:
+    - exp_labels: {alert: evicted, problem: evicted, resource: memory, namespace: shop, workload_kind: StatefulSet, workload: db, severity: warning}
+      exp_annotations:
+        summary: "A kubelet has evicted a pod of StatefulSet shop/db."
+        description: "The node was short of memory. Pod db-0 requested 5Gi, but used 15Gi. Raise its requests.memory. Run: kubectl kubepods explain StatefulSet/db -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
+    - exp_labels: {alert: evicted, problem: evicted, resource: ephemeral-storage, namespace: shop, workload_kind: StatefulSet, workload: db, severity: warning}
+      exp_annotations:
+        summary: "A kubelet has evicted a pod of StatefulSet shop/db."
+        description: "It exceeded a storage limit, or the node was short of disk space. Run: kubectl kubepods explain StatefulSet/db -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
+    - exp_labels: {alert: evicted, problem: evicted, resource: memory, namespace: shop, workload_kind: StatefulSet, workload: modest, severity: warning}
+      exp_annotations:
+        summary: "A kubelet has evicted a pod of StatefulSet shop/modest."
+        description: "The node was short of memory. Run: kubectl kubepods explain StatefulSet/modest -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
+# A resize in minute 3 does not reach the kernel. The advice from before does not return with the next kills.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="oom", cause="container_limit", setting="limits.memory", limit="175Mi", namespace="shop", workload_kind="StatefulSet", workload="api", container="c", pod="api-0"}', values: '3x2 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", cause="container_limit", setting="limits.memory", limit="175Mi", namespace="shop", workload_kind="StatefulSet", workload="api", container="c", pod="api-0"}', values: '369098752x2 stale'}
+  - {series: 'kubepods_alert{alert="oom", cause="pod_limit", namespace="shop", workload_kind="StatefulSet", workload="api", container="c", pod="api-0"}', values: '_x10 3x10'}
+  - {series: 'kubepods_alert{alert="oom_loop", cause="container_limit", setting="limits.memory", limit="175Mi", namespace="shop", workload_kind="StatefulSet", workload="api", container="c", pod="api-0"}', values: '3x2 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom_loop", cause="container_limit", setting="limits.memory", limit="175Mi", namespace="shop", workload_kind="StatefulSet", workload="api", container="c", pod="api-0"}', values: '369098752x2 stale'}
+  - {series: 'kubepods_alert{alert="oom_loop", cause="pod_limit", namespace="shop", workload_kind="StatefulSet", workload="api", container="c", pod="api-0"}', values: '_x10 3x10'}
+  alert_rule_test:
+  - eval_time: 12m
+    alertname: KubepodsOom
+    exp_alerts:
+    - exp_labels: {alert: oom, cause: pod_limit, namespace: shop, workload_kind: StatefulSet, workload: api, container: c, severity: warning}
+      exp_annotations:
+        summary: "Container c of StatefulSet shop/api ran out of memory."
+        description: "The kernel killed a process at a memory limit (pod_limit). Run: kubectl kubepods explain StatefulSet/api -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+  - eval_time: 12m
+    alertname: KubepodsOomLoop
+    exp_alerts:
+    - exp_labels: {alert: oom_loop, cause: pod_limit, namespace: shop, workload_kind: StatefulSet, workload: api, container: c, severity: critical}
+      exp_annotations:
+        summary: "Container c of StatefulSet shop/api keeps running out of memory."
+        description: "It was killed at least three times at a memory limit (pod_limit). Run: kubectl kubepods explain StatefulSet/api -n shop --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop

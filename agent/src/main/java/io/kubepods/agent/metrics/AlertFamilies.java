@@ -13,6 +13,7 @@ import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.checks.ends.LargestPart;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.Owner;
+import io.kubepods.model.kubelet.QuantityText;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.math.BigDecimal;
 import java.util.List;
@@ -58,7 +59,21 @@ final class AlertFamilies {
         addLabels(all, podLabels);
         all.text("part", each -> ofPart(each, part -> part.kind().name().toLowerCase(Locale.ROOT)))
                 .text("processes", each -> ofPart(each, part -> Objects.toString(part.processes(), "")));
+        all.add(
+                        "kubepods_alert_evicted_working_set_bytes",
+                        alert -> alert.evicted() == null
+                                ? Double.NaN
+                                : alert.evicted().workingSetBytes())
+                .help(
+                        "Working set of the alert's pod when it was evicted for memory, if that was above the request in the label 'pod_request'.");
+        addLabels(all, podLabels);
+        all.text("pod_request", AlertFamilies::requestAtEviction);
         return all.toList();
+    }
+
+    private static String requestAtEviction(OpenAlert alert) {
+        Long bytes = alert.evicted() == null ? null : alert.evicted().requestBytes();
+        return bytes == null ? "" : QuantityText.bytes(bytes);
     }
 
     private static String ofPart(OpenAlert alert, Function<LargestPart, String> label) {

@@ -21,6 +21,7 @@ public final class TestPod {
     public final List<TestContainer> containers = new ArrayList<>();
     public final TestContainer main;
     final int number;
+    boolean keepsOldLimits;
 
     private final AlertNode host;
     private final String kind;
@@ -174,7 +175,11 @@ public final class TestPod {
     }
 
     public void evict() {
-        end("phase: Failed, reason: Evicted, message: 'The node was low on resource: memory.'", 137, "Error");
+        evictFor("memory");
+    }
+
+    public void evictFor(String resource) {
+        end("phase: Failed, reason: Evicted, message: 'The node was low on resource: " + resource + ".'", 137, "Error");
     }
 
     private void end(String lastPhase, int code, String reason) {

@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.ProblemHistory;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.checks.ends.LargestPart;
+import io.kubepods.ends.termination.Shortage;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,7 @@ public sealed interface Harm {
      *
      * @param severity 0 if it is over, as after a retry has succeeded
      * @param id the id of the termination's record
+     * @param evicted null unless the pod was evicted for memory, and was above its request
      */
     record Ended(
             Trigger trigger,
@@ -79,6 +81,7 @@ public sealed interface Harm {
             long id,
             Instant time,
             boolean hasNoRoom,
-            @Nullable LargestPart largestPart)
+            @Nullable LargestPart largestPart,
+            Shortage.@Nullable Use evicted)
             implements Harm {}
 }

@@ -176,7 +176,7 @@ final class LastingAlert implements AlertMachine {
 
     @Override
     public OpenAlert series() {
-        return new OpenAlert(requireNonNull(labels), value, toSet, null);
+        return new OpenAlert(requireNonNull(labels), value, toSet, null, null);
     }
 
     @Override

@@ -27,8 +27,8 @@ public final class NodeHarms {
     private NodeHarms() {}
 
     /** The alert about a bug in the diagnosis. It needs no state machine, because the bug may be in one. */
-    public static final OpenAlert DIAGNOSIS_FAILED =
-            new OpenAlert(AlertLabels.ofNode(Alert.AGENT_IMPAIRED, "diagnosis_failed", ""), 1, ValueToSet.NONE, null);
+    public static final OpenAlert DIAGNOSIS_FAILED = new OpenAlert(
+            AlertLabels.ofNode(Alert.AGENT_IMPAIRED, "diagnosis_failed", ""), 1, ValueToSet.NONE, null, null);
 
     /** @param impairments the values of the label {@code problem} */
     public static List<Harm> of(NodeState node, List<Termination> kills, Collection<String> impairments) {
@@ -67,6 +67,7 @@ public final class NodeHarms {
                 requireNonNull(kill.id()),
                 kill.time(),
                 false,
+                null,
                 null);
     }
 

@@ -1,11 +1,16 @@
 package io.kubepods.alert;
 
 import io.kubepods.diagnosis.checks.ends.LargestPart;
+import io.kubepods.ends.termination.Shortage;
 import org.jspecify.annotations.Nullable;
 
-/** @param value the number of terminations, or the {@link ProblemHistory#value} of a problem that has one; otherwise 1 */
+/**
+ * @param value the number of terminations, or the {@link ProblemHistory#value} of a problem that has one; otherwise 1
+ * @param evicted see {@link Harm.Ended}
+ */
 public record OpenAlert(
         AlertLabels labels,
         double value,
         ValueToSet toSet,
-        @Nullable LargestPart largestPart) {}
+        @Nullable LargestPart largestPart,
+        Shortage.@Nullable Use evicted) {}

@@ -19,6 +19,7 @@ import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.ends.termination.Recovery;
+import io.kubepods.ends.termination.Shortage;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import io.kubepods.linux.cgroup.Value;
@@ -151,7 +152,15 @@ public record PodHarms(
                 requireNonNull(end.id()),
                 end.time(),
                 hasNoRoom(valued),
-                LargestPart.of(end, adjustment));
+                LargestPart.of(end, adjustment),
+                evictedAboveRequest(end));
+    }
+
+    /** Only an eviction for memory has a shortage. */
+    private static Shortage.@Nullable Use evictedAboveRequest(Termination end) {
+        Shortage shortage = end.cause() == TerminationCause.EVICTED ? end.shortage() : null;
+        Shortage.Use victim = shortage == null ? null : shortage.victim();
+        return victim != null && victim.aboveRequest() > 0 ? victim : null;
     }
 
     /** The kubelet alternates between two reasons for a failed pull, which would give replicas two alerts. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Trigger;
 import io.kubepods.diagnosis.checks.ends.LargestPart;
+import io.kubepods.ends.termination.Shortage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,8 +47,9 @@ final class TerminationAlert implements AlertMachine {
 
     private ValueToSet toSet = ValueToSet.NONE;
 
-    /** Of the newest termination. It is not saved, because the record has it. */
+    // Of the newest termination. They are not saved, because the record has them.
     private @Nullable LargestPart largestPart;
+    private Shortage.@Nullable Use evicted;
 
     /** True until the first termination after a restart. A newer agent may find a value that the alert lacks, but its labels would repeat the message. */
     private boolean isRestored;
@@ -126,6 +128,7 @@ final class TerminationAlert implements AlertMachine {
                 toSet = toSet.update(harm.valueToSet());
             }
             largestPart = harm.largestPart();
+            evicted = harm.evicted();
         }
         if (hasNews) {
             state = isOpen() ? State.UNSCRAPED : State.PENDING;
@@ -261,7 +264,7 @@ final class TerminationAlert implements AlertMachine {
 
     @Override
     public OpenAlert series() {
-        return new OpenAlert(requireNonNull(labels), tally.count(), toSet, largestPart);
+        return new OpenAlert(requireNonNull(labels), tally.count(), toSet, largestPart, evicted);
     }
 
     @Override

@@ -56,6 +56,7 @@ class TerminationAlertTest {
                         10L * minute + kill,
                         now,
                         false,
+                        null,
                         null));
             }
             if (event == 'C') {
@@ -90,7 +91,7 @@ class TerminationAlertTest {
         PodStatus deleted = new PodStatus(null, true, false);
         TerminationAlert alert = new TerminationAlert(new AlertKey(Alert.OOM, "", "", "", ""));
         Harm.Ended first =
-                new Harm.Ended(Trigger.at(Alert.OOM, 3), LABELS, "", 50, SpecLimits.NONE, 1, START, false, null);
+                new Harm.Ended(Trigger.at(Alert.OOM, 3), LABELS, "", 50, SpecLimits.NONE, 1, START, false, null, null);
         alert.update(List.of(first), PodStatus.NONE, START, START);
         assertFalse(alert.canBeForgotten(deleted, START));
 

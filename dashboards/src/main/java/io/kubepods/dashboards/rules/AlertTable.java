@@ -128,6 +128,15 @@ final class AlertTable {
         return byWorkload ? growth + "\n" + lookUp("topk(1, %s)", "kubepods_alert_memory_part_bytes{", words) : growth;
     }
 
+    /** Only a pod above its request has this series. The workload may have an alert about a disk at the same time. */
+    private String memoryAtEviction() {
+        String amounts = lookUp(
+                "topk(1, %s)",
+                "kubepods_alert_evicted_working_set_bytes{",
+                "Pod {{ .Labels.pod }} requested {{ .Labels.pod_request }}, but used {{ .Value | humanize1024 }}. Raise its requests.memory.");
+        return byWorkload ? "{{- if eq $labels.resource \"memory\" }}" + amounts + "{{ end }}" : "";
+    }
+
     private Stream<Rule> ofKills() {
         String unless = "\nunless on (cluster, namespace, workload_kind, workload, container, limit) ";
         String endedLoops = series(is(Alert.OOM_LOOP) + NOT_MUTED, HOLD) + unless + series(KILLS, SHORT);
@@ -186,6 +195,7 @@ final class AlertTable {
                                 "{{ if eq $labels.resource \"ephemeral-storage\" }}It exceeded a storage limit, or the node was short of disk space.",
                                 "{{- else if eq $labels.resource \"memory\" \"inodes\" \"pids\" }}The node was short of {{ $labels.resource }}.{{ end }}",
                                 NodeAlerts.CULPRIT,
+                                memoryAtEviction(),
                                 oneBatchPod(is(Alert.EVICTED)),
                                 explainEnded),
                 ofPod(Alert.POD_DOWN, join("max", down, "problem"))
