@@ -354,10 +354,81 @@ class ReleasesLiveTest {
         }
     }
 
-    private static List<String> oomAlerts(RunningJar agent) throws IOException {
+    static List<String> withTodaysLabels() {
+        return Releases.since("5f58625d");
+    }
+
+    /** The released agent opens the alerts. This one then records a kill after a resize that has not reached the kernel. */
+    @ParameterizedTest
+    @MethodSource("withTodaysLabels")
+    void openAlertsSurviveAnUpgradeAndAFailedResizeSurvivesARollback(String commit) throws Exception {
+        PlainNode node = nodeWithOnePod();
+        node.write(PlainNode.containerPath(1, 1), "memory.max", (175 << 20) + "\n");
+        node.add(PlainNode.uid(2), PlainNode.id(2));
+        node.write(PlainNode.podPath(2), "memory.current", (15L << 30) + "\n");
+        node.write(PlainNode.podPath(2), "memory.stat", "inactive_file 0\n");
+        String evicted =
+                "\"phase\": \"Failed\", \"reason\": \"Evicted\", \"message\": \"The node was low on resource: memory.\",";
+        node.writePods(Stream.of(pod(1, 1, "175Mi", ""), pod(2, 1, "20Gi", "")), Instant.ofEpochSecond(1));
+        Path state = directory.resolve("state.json");
+        String[] flags = Stream.concat(Stream.of(node.flags()), Stream.of("--state.file=" + state))
+                .toArray(String[]::new);
+
+        List<String> open;
+        try (RunningJar agent = RunningJar.of(command(commit, flags))) {
+            Wait.until("the pod's name", () -> agent.get("/metrics").contains("pod=\"web-2\""));
+            node.oomKills(PlainNode.uid(1), PlainNode.id(1), 1);
+            node.writePods(Stream.of(pod(1, 1, "175Mi", ""), pod(2, 1, "20Gi", evicted)), Instant.ofEpochSecond(2));
+            Wait.until("both alerts", () -> alerts(agent).size() == 2);
+            open = alerts(agent);
+            agent.stop();
+        }
+
+        List<String> kills;
+        try (RunningJar agent = RunningJar.startWith("-XX:TieredStopAtLevel=1", flags)) {
+            assertEquals(open, alerts(agent));
+            assertTrue(agent.get("/metrics").contains("pod_request=\"100Mi\""));
+            node.writePods(Stream.of(pod(1, 2, "1536Mi", ""), pod(2, 1, "20Gi", evicted)), Instant.ofEpochSecond(3));
+            Wait.until("the resize", () -> oomAlerts(agent).isEmpty());
+            // A kill in the agent's first seconds may be from before its start, and counts as cured.
+            for (int total = 2; oomAlerts(agent).isEmpty(); total++) {
+                assertTrue(total < 30, "no kill after the resize has an alert");
+                int expected = total;
+                node.oomKills(PlainNode.uid(1), PlainNode.id(1), total);
+                Wait.until("the kill", () -> get(agent, "oom").path("incidents").size() == expected);
+            }
+            kills = records(get(agent, "oom").path("incidents"));
+            agent.stop();
+        }
+
+        try (RunningJar agent = RunningJar.of(command(commit, flags))) {
+            assertEquals(kills, records(get(agent, "oom").path("incidents")));
+            assertTrue(alerts(agent).contains(open.get(0)), "the eviction");
+            agent.stop();
+        }
+        assertTrue(Files.readString(state).contains("\"resizedToBytes\":" + (1_536L << 20)));
+    }
+
+    /** @param status fields that end with a comma */
+    private static String pod(int number, int generation, String limit, String status) {
+        return """
+                {"kind": "Pod", "metadata": {"namespace": "shop", "name": "web-%d", "uid": "%s", "generation": %d},
+                 "spec": {"containers": [{"name": "c", "resources": {"requests": {"memory": "100Mi"}, "limits": {"memory": "%s"}}}]},
+                 "status": {%s "containerStatuses": [{"name": "c", "containerID": "containerd://%s"}]}}
+                """.formatted(number, PlainNode.uid(number), generation, limit, status, PlainNode.id(number));
+    }
+
+    private static List<String> alerts(RunningJar agent) throws IOException {
         return agent.get("/metrics")
                 .lines()
-                .filter(line -> line.startsWith("kubepods_alert{") && line.contains("alert=\"oom\""))
+                .filter(line -> line.startsWith("kubepods_alert{"))
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> oomAlerts(RunningJar agent) throws IOException {
+        return alerts(agent).stream()
+                .filter(line -> line.contains("alert=\"oom\""))
                 .toList();
     }
 

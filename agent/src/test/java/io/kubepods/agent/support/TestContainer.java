@@ -31,6 +31,7 @@ public final class TestContainer {
     private long usedMebibytes;
     private int instance;
     private String path = "";
+    private boolean hasCgroup;
     private int restarts;
     private Instant startedAt = Instant.EPOCH;
     private String state = "waiting: {reason: ContainerCreating}";
@@ -74,6 +75,7 @@ public final class TestContainer {
     void start(Instant time) {
         instance = host.nextId();
         path = containerPath(pod.number, instance);
+        hasCgroup = true;
         startedAt = time;
         state = "running: {startedAt: '" + time + "'}";
         periods = 0;
@@ -124,6 +126,7 @@ public final class TestContainer {
 
     /** A limit of 0 is none. */
     public void resize(int newCpuMillis, int newMebibytes) {
+        pod.keepsOldLimits = false;
         setLimits(newCpuMillis, newMebibytes);
         writeLimits();
         pod.resized();
@@ -142,9 +145,21 @@ public final class TestContainer {
         resize(cpuMillis, newMebibytes);
     }
 
+    /** The kubelet reports the resize as done, but leaves the pod's cgroup as it is until the next resize. */
+    public void resizeWithoutPod(int newMebibytes) {
+        pod.keepsOldLimits = true;
+        setLimits(cpuMillis, newMebibytes);
+        writeLimits();
+        pod.resized();
+    }
+
     private void writeLimits() {
-        writeLimits(path, cpuMillis, mebibytes);
-        writeLimits(podPath(pod.number), pod.limit(TestContainer::cpuMillis), pod.limit(TestContainer::mebibytes));
+        if (hasCgroup) {
+            writeLimits(path, cpuMillis, mebibytes);
+        }
+        if (!pod.keepsOldLimits) {
+            writeLimits(podPath(pod.number), pod.limit(TestContainer::cpuMillis), pod.limit(TestContainer::mebibytes));
+        }
     }
 
     private void writeLimits(String cgroup, int cpu, long memory) {
@@ -293,6 +308,7 @@ public final class TestContainer {
 
     private void stop(int code, String reason) {
         node.remove(path);
+        hasCgroup = false;
         end(code, reason);
         lastState = state;
     }

@@ -31,7 +31,6 @@ import io.kubepods.model.kubelet.OomScoreAdj;
 import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
-import io.kubepods.model.kubelet.Resize;
 import io.kubepods.model.kubelet.Workload;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,9 +95,8 @@ public record PodHarms(
         return end.isSettled() && OpenAlerts.isRecent(end.time(), now) && !isAccepted && !isCured;
     }
 
-    /** See {@link Recovery#compareLimit}. Only a resize or a new pod changes a limit. */
     private int changeOfLimit(Termination end) {
-        return !end.podUid().equals(uid) || spec().resize() == Resize.DONE ? Recovery.compareLimit(end, spec()) : 0;
+        return pod == null ? 0 : Recovery.changeOfLimit(end, pod);
     }
 
     private PodSpec spec() {
@@ -192,10 +190,13 @@ public record PodHarms(
         return disruption == null ? "" : requireNonNullElse(disruption.resource(), "");
     }
 
-    /** Returns "" also if the pod has a lower limit by now. */
+    /**
+     * Returns "" also if the pod has a lower limit by now, or after a failed resize. With the old limit, the rules would bring back the alert from
+     * before the resize, and its advice.
+     */
     private String limit(Termination end) {
         OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
-        return oom != null && Value.isNumber(oom.limitBytes()) && changeOfLimit(end) == 0
+        return oom != null && Value.isNumber(oom.limitBytes()) && changeOfLimit(end) == 0 && !end.followsFailedResize()
                 ? HumanUnits.limit(oom.limitBytes())
                 : "";
     }

@@ -18,6 +18,8 @@ public record Cause(Kind kind, @Nullable ObjectRef object, String detail) {
         EXIT_CODE,
         /** The detail has whose limit was hit, and its bytes. */
         MEMORY_LIMIT,
+        /** The kernel still has the memory limit from before a resize. */
+        FAILED_RESIZE,
         OWN_STORAGE_LIMIT,
         HEAP_EXHAUSTED,
         /** Its log names another resource that has run out. The detail says which. */

@@ -41,6 +41,9 @@ public record OomIncident(
     /** The start of {@link #limitSource} for the limit of a container. State files have these words. */
     public static final String OWN_LIMIT = "its limits.memory";
 
+    /** The kernel rounds a limit down to whole pages, of up to 64Ki. */
+    public static final int LARGEST_PAGE = 64 << 10;
+
     /** Returns true if the API had named the pod, and the container if one is known. */
     public boolean hasName() {
         return !namespace.isEmpty() && !hasIdForName();

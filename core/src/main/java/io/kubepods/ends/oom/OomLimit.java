@@ -8,7 +8,9 @@ import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.CgroupName.Role;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.kubelet.PodMemoryLimit;
+import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Resize;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -165,7 +167,16 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         }
         // If a pod has a limit, the kubelet gives each container one. Here it was not read, or not yet written by the
         // runtime.
-        return !Value.isNumber(container.limits.memoryMax()) || container.limits.memoryMax() == pod.limits.memoryMax();
+        return Value.isNumber(container.limits.memoryMax())
+                ? container.limits.memoryMax() == pod.limits.memoryMax()
+                : !hasMissedResize(pod);
+    }
+
+    /** The kubelet can finish a resize, and leave the pod's cgroup at its old limit. New containers then have a higher one. */
+    private static boolean hasMissedResize(CgroupOomCounters pod) {
+        PodSpec spec = pod.pod == null ? PodSpec.NONE : pod.pod.spec();
+        return spec.resize() == Resize.DONE
+                && PodResources.of(spec).limits().memoryBytes() >= pod.limits.memoryMax() + OomIncident.LARGEST_PAGE;
     }
 
     /** In a crash loop the container's next instance often runs before the API has named it. */

@@ -13,21 +13,27 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resize;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the one record of each OOM kill that the ledger counts, and adds its names when the API has them. */
 final class KillRecords implements OomRecords {
     /** The time in which the API may name the pod and the container, or a status may show the kill. */
     private static final long NAMING_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** Without the kernel log, a kill from before the agent's start has the time of one of its first ticks. */
+    private static final Duration FIRST_TICKS = Duration.ofSeconds(10);
+
     private final PodSource pods;
     private final Observations observations;
     private final TerminationLog log;
+    private final WallClock clock;
     private final Recorder recorder;
 
     /** Those that the ledger has counted earlier in this tick. */
@@ -38,10 +44,11 @@ final class KillRecords implements OomRecords {
 
     private long podsGeneration = -1;
 
-    KillRecords(PodSource pods, Observations observations, TerminationLog log, Recorder recorder) {
+    KillRecords(PodSource pods, Observations observations, TerminationLog log, WallClock clock, Recorder recorder) {
         this.pods = pods;
         this.observations = observations;
         this.log = log;
+        this.clock = clock;
         this.recorder = recorder;
     }
 
@@ -77,7 +84,24 @@ final class KillRecords implements OomRecords {
                 .kill(KillState.WAITING_FOR_NAMES)
                 .shortage(observations.shortage(oom))
                 .build();
-        recorder.record(described(end, named(oom)));
+        Termination.Builder facts = described(end, named(oom));
+        recorder.record(facts.resizedToBytes(failedResize(facts.build())));
+    }
+
+    /**
+     * Returns the limit that a finished resize has asked for, if the kernel has killed at a lower one and still has that one. Otherwise null. A kill
+     * from a time without an agent may be older than the resize.
+     */
+    private @Nullable Long failedResize(Termination kill) {
+        Pod pod = pods.find(kill.podUid());
+        if (pod == null
+                || Recovery.changeOfLimit(kill, pod) <= 0
+                || !clock.wasRunning(kill.time().minus(FIRST_TICKS))
+                || observations.hasDroppedLimit(
+                        pod.uid(), requireNonNull(kill.oom()).limitBytes())) {
+            return null;
+        }
+        return Recovery.memoryLimits(kill, pod.info().spec()).max(Long::compare).orElseThrow();
     }
 
     private void addNames(Termination end) {
@@ -140,7 +164,7 @@ final class KillRecords implements OomRecords {
         Pod pod = pods.find(oom.podUid());
         PodSpec spec = pod == null ? PodSpec.NONE : pod.info().spec();
         List<ContainerSpec> withLimit = spec.allContainers()
-                .filter(each -> Recovery.compare(each.limits().memoryBytes(), oom) == 0)
+                .filter(each -> Recovery.compare(each.limits().memoryBytes(), oom.limitBytes()) == 0)
                 .toList();
         boolean isProven = oom.cause() == OomCause.CONTAINER_LIMIT
                 && Value.isNumber(oom.limitBytes())

@@ -174,6 +174,14 @@ final class Observations {
         return pod != null && pod.cgroups().stream().noneMatch(Cgroup::wasAbandoned);
     }
 
+    /** True if the pod still has a cgroup, and neither that nor one of its containers has this memory limit. */
+    boolean hasDroppedLimit(String uid, long bytes) {
+        PodState pod = model.findPod(uid);
+        return pod != null
+                && pod.cgroups().stream().noneMatch(each -> each.sample().single(CgroupFile.MEMORY_MAX) == bytes)
+                && existing(uid).noneMatch(each -> each.limit(CgroupFile.MEMORY_MAX) == bytes);
+    }
+
     /** The last time at which the pod had a cgroup. */
     Optional<Instant> podSeenAt(String uid) {
         return allPods()

@@ -1,6 +1,8 @@
 package io.kubepods.ends.termination;
 
-import io.kubepods.ends.oom.OomCause;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import io.kubepods.ends.oom.OomIncident;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.needs.Resource;
@@ -28,9 +30,6 @@ public final class Recovery {
     /** After a run of this length, the kubelet forgets its back-off. */
     public static final Duration LOOP_OVER = Duration.ofMinutes(10);
 
-    /** The kernel rounds a limit down to whole pages, of up to 64Ki. */
-    private static final int LARGEST_PAGE = 64 << 10;
-
     /** The API server ends a generated name with so many random characters. */
     private static final int RANDOM_SUFFIX = 5;
 
@@ -53,11 +52,9 @@ public final class Recovery {
         boolean isOwn = pod.uid().equals(end.podUid());
         boolean isDeleted = pod.lifecycle().isDeleted();
         boolean isSuccessor = !isOwn && !isDeleted && pod.name().equals(end.pod());
-        boolean isRaised = end.isLimitRaised() != null
-                || (isOwn && runsWithHigherLimit(end, pod))
-                || (isSuccessor && hasHigherLimit(end, pod));
+        boolean isRaised = end.isLimitRaised() != null || ((isOwn || isSuccessor) && changeOfLimit(end, pod) > 0);
         boolean isOver = end.isOver() != null
-                || isRaised
+                || (isOwn ? runsWithHigherLimit(end, pod) : isSuccessor && isRaised)
                 || (isOwn ? isDeleted && isOver(end, pod, now) : isRetriedBy(end, pod));
         return isOwn || isOver
                 ? end.toBuilder()
@@ -137,11 +134,10 @@ public final class Recovery {
                 .flatMap(each -> Stream.ofNullable(each.startedAt()));
     }
 
-    /** Without a resize, a higher limit in the spec means that the kernel's differs from it. A container that is still down has not recovered. */
+    /** A container that is still down has not recovered. */
     private static boolean runsWithHigherLimit(Termination end, Pod pod) {
         String name = end.containerName();
-        return pod.info().spec().resize() == Resize.DONE
-                && hasHigherLimit(end, pod)
+        return changeOfLimit(end, pod) > 0
                 && pod.containers().values().stream()
                         .filter(each ->
                                 each.current() && (name.isEmpty() || each.name().equals(name)))
@@ -149,36 +145,48 @@ public final class Recovery {
                                 && (each.exit() == null || each.startedAt().isAfter(end.time())));
     }
 
-    private static boolean hasHigherLimit(Termination end, Pod pod) {
-        return compareLimit(end, pod.info().spec()) > 0;
-    }
-
     /**
-     * Positive if the spec has raised or removed the limit behind a termination, and negative if it has lowered it. 0 also if that is unknown.
-     * That limit is the one that an OOM kill has hit, or the CPU limit that has probably made a probe fail.
+     * Positive if a resize or a new pod has since raised or removed the limit behind a termination, and negative if it has lowered it. 0 also if
+     * that is unknown. That limit is the one that an OOM kill has hit, or the CPU limit that has probably made a probe fail.
+     *
+     * @param pod the one that had this end, or its successor
      */
-    public static int compareLimit(Termination end, PodSpec spec) {
+    public static int changeOfLimit(Termination end, Pod pod) {
+        PodSpec spec = pod.info().spec();
+        boolean isOwn = pod.uid().equals(end.podUid());
+        // Without a resize, another limit in the spec means that the kernel's differs from it.
+        if (!spec.isKnown() || (isOwn && spec.resize() != Resize.DONE)) {
+            return 0;
+        }
         if (end.cause() != TerminationCause.OOM) {
             return compareCpuLimit(end, spec);
         }
         OomIncident oom = end.oom();
-        if (oom == null || !spec.isKnown() || !Value.isNumber(oom.limitBytes())) {
+        if (oom == null || !Value.isNumber(oom.limitBytes())) {
             return 0;
         }
-        if (oom.cause() == OomCause.POD_LIMIT) {
-            return compare(PodResources.of(spec).limits().memoryBytes(), oom);
-        }
-        if (oom.cause() != OomCause.CONTAINER_LIMIT) {
-            return 0;
-        }
+        // A resize cures only the kills before it.
+        long before = isOwn ? requireNonNullElse(end.resizedToBytes(), oom.limitBytes()) : oom.limitBytes();
+        Set<Integer> changes =
+                memoryLimits(end, spec).map(limit -> compare(limit, before)).collect(Collectors.toSet());
+        return changes.isEmpty() || changes.contains(0) ? 0 : Collections.max(changes);
+    }
+
+    /** The limits in the spec that can be the one behind an OOM kill, with {@link Value#MAX} for none. There are several if its container is unknown. */
+    static Stream<Long> memoryLimits(Termination kill, PodSpec spec) {
         // The kubelet gives a container without a limit that of spec.resources.
         long inherited = Resource.MEMORY.limit(spec.podLevel());
-        Set<Integer> changes = spec.allContainers()
-                .filter(each -> end.containerName().isEmpty() || each.name().equals(end.containerName()))
-                .map(each -> each.limits().memoryBytes())
-                .map(limit -> compare(limit > 0 ? limit : inherited, oom))
-                .collect(Collectors.toSet());
-        return changes.isEmpty() || changes.contains(0) ? 0 : Collections.max(changes);
+        Stream<Long> limits = switch (requireNonNull(kill.oom()).cause()) {
+            case POD_LIMIT -> Stream.of(PodResources.of(spec).limits().memoryBytes());
+            case CONTAINER_LIMIT ->
+                spec.allContainers()
+                        .filter(each ->
+                                kill.containerName().isEmpty() || each.name().equals(kill.containerName()))
+                        .map(each -> each.limits().memoryBytes())
+                        .map(limit -> limit > 0 ? limit : inherited);
+            default -> Stream.empty();
+        };
+        return limits.map(limit -> limit > 0 ? limit : Value.MAX);
     }
 
     private static int compareCpuLimit(Termination end, PodSpec spec) {
@@ -188,14 +196,15 @@ public final class Recovery {
         Measurements.Throttling own = mayHaveFailedProbe && end.measurements().size() == 1
                 ? end.measurements().get(0).cpu().own()
                 : null;
-        if (own == null || own.limitCores() == null || !spec.isKnown()) {
+        if (own == null || own.limitCores() == null) {
             return 0;
         }
         long limit = Resource.CPU.limit(spec.container(end.containerName()).resources());
         return limit <= 0 ? 1 : Long.compare(limit, Math.round(Resource.CORE * own.limitCores()));
     }
 
-    static int compare(long limit, OomIncident oom) {
-        return limit <= 0 ? 1 : Long.signum((limit - oom.limitBytes()) / LARGEST_PAGE);
+    /** @param limit from a spec; not positive if it has none */
+    static int compare(long limit, long other) {
+        return limit <= 0 ? 1 : Long.signum((limit - other) / OomIncident.LARGEST_PAGE);
     }
 }

@@ -1,6 +1,7 @@
 package io.kubepods.ends.termination;
 
 import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.history.Timeline;
 import io.kubepods.measure.node.Measurements;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param id unique on its node, and kept by every update; null outside a {@link TerminationLog}
  * @param kill null unless this is the record of a kill that the OOM ledger has counted
  * @param clockStepMillis by how much the wall clock was set forward since {@code time}; null if it has had no step
+ * @param resizedToBytes for an OOM kill at a limit that a finished resize should have raised: the limit in the spec, or {@link Value#MAX} for none
  */
 public record Termination(
         Instant time,
@@ -48,7 +50,8 @@ public record Termination(
         @Nullable Boolean isLimitRaised,
         @Nullable Long id,
         @Nullable KillState kill,
-        @Nullable Long clockStepMillis) {
+        @Nullable Long clockStepMillis,
+        @Nullable Long resizedToBytes) {
 
     /** Has only what the kernel says about the kill. */
     public static Termination of(OomIncident oom) {
@@ -66,6 +69,11 @@ public record Termination(
     /** False while its log line, its Event and its alert must wait for names. */
     public boolean isSettled() {
         return kill != KillState.WAITING_FOR_NAMES;
+    }
+
+    /** True for an OOM kill which shows that a resize has not reached the kernel. */
+    public boolean followsFailedResize() {
+        return resizedToBytes != null;
     }
 
     /** True for an OOM kill that no pod's alert can report. */
@@ -156,7 +164,8 @@ public record Termination(
                 .reviewed(acceptedIds(), isOver != null, isLimitRaised != null)
                 .id(id)
                 .kill(kill)
-                .clockStepMillis(clockStepMillis);
+                .clockStepMillis(clockStepMillis)
+                .resizedToBytes(resizedToBytes);
     }
 
     /** Returns this record with a time that can be compared with today's clock. The stored time matches the pod's status instead. */
@@ -198,6 +207,7 @@ public record Termination(
         private @Nullable Long id;
         private @Nullable KillState kill;
         private @Nullable Long clockStepMillis;
+        private @Nullable Long resizedToBytes;
 
         private Builder(Instant time, TerminationCause cause) {
             this.time = time;
@@ -274,6 +284,11 @@ public record Termination(
             return this;
         }
 
+        Builder resizedToBytes(@Nullable Long value) {
+            resizedToBytes = value;
+            return this;
+        }
+
         public Termination build() {
             return new Termination(
                     time,
@@ -294,7 +309,8 @@ public record Termination(
                     isLimitRaised ? true : null,
                     id,
                     kill,
-                    clockStepMillis);
+                    clockStepMillis,
+                    resizedToBytes);
         }
     }
 }

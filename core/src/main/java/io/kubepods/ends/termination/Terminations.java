@@ -27,7 +27,7 @@ public final class Terminations {
     public Terminations(NodeModel model, MemoryReader memories, OomHandlers handlers, PodSource pods) {
         observations = new Observations(model, memories, pods, clock);
         recorder = new Recorder(pods, observations, log, clock);
-        kills = new KillRecords(pods, observations, log, recorder);
+        kills = new KillRecords(pods, observations, log, clock, recorder);
         detector = new TerminationDetector(
                 pods, observations, new Killers(model, handlers, observations, clock), log, clock, recorder);
     }

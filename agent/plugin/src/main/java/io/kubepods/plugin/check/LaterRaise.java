@@ -2,6 +2,7 @@ package io.kubepods.plugin.check;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.checks.ends.OomKilled;
 import io.kubepods.ends.oom.OomCause;
@@ -40,6 +41,7 @@ final class LaterRaise {
 
     private static boolean isAtOwnLimit(Problem problem, PodReport report) {
         return problem.id().equals(OomKilled.ID)
+                && !problem.cause().is(Cause.Kind.FAILED_RESIZE)
                 && report.terminations().stream()
                         .filter(end -> end.time().equals(problem.time()))
                         .flatMap(end -> Stream.ofNullable(end.oomCause()))

@@ -376,9 +376,22 @@ class EndProofsTest {
         scene.expect(id, part);
     }
 
+    @Test
+    void aResizeThatHasNotReachedTheKernelIsNoRaise() {
+        killedAt24Mi("u", "cause: {kind: failed_resize}, steps: [{kind: advice, text: Replace the pod.}]")
+                .spec("resources: {limits: {memory: 96Mi}}")
+                .status("ready: true, state: {running: {startedAt: @50}}, resources: {limits: {memory: 96Mi}}")
+                .expect("oom_killed", "Fix Replace the pod.");
+    }
+
     private static Scene killedAt24Mi(String uid) {
+        return killedAt24Mi(uid, "fix: Raise it.");
+    }
+
+    private static Scene killedAt24Mi(String uid, String fix) {
         String problem =
-                "{id: oom_killed, container: app, containerId: old, time: @60, severity: 100, title: OOM-killed, fix: Raise it.}";
+                "{id: oom_killed, container: app, containerId: old, time: @60, severity: 100, title: OOM-killed, " + fix
+                        + "}";
         return new Scene().agent("""
                 time: @0, problems: [%s],
                 history: [{container: app, containerId: old, end: @60, limitBytes: 25165824}],

@@ -10,12 +10,24 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.history.Growth;
+import io.kubepods.measure.history.Series;
+import io.kubepods.model.runtime.ThreadUse;
 import java.time.Duration;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How a container's memory developed before its end. */
 final class GrowthEvidence {
     private static final int SUDDEN_SECONDS = 20;
+
+    /** A JVM with a full heap is at its CPU limit too, but only for about its last 45 s. */
+    private static final int QUEUE_SECONDS = 120;
+
+    /** Of the 12 values in that time. The last one is cut short, and a busy node can lower another. */
+    private static final int QUEUE_VALUES = 10;
+
+    private static final int AT_LIMIT_PERCENT = 90;
 
     private GrowthEvidence() {}
 
@@ -50,6 +62,21 @@ final class GrowthEvidence {
             return false;
         }
         return 2 * trend.peakBytes() >= oom.limitBytes() && !Value.isNumber(oom.unattributedBytes());
+    }
+
+    /** True if a CPU limit has held the container back in its last minutes, and a garbage collector does not explain that. */
+    static boolean mayQueueWork(Termination end) {
+        boolean wasCollecting = end.measurements().stream()
+                .flatMap(each -> Stream.ofNullable(each.runtimeOrUnknown().threads()))
+                .anyMatch(ThreadUse::isCollectorBusy);
+        return !wasCollecting && end.history().stream().anyMatch(each -> wasAtLimit(each.throttledPercent()));
+    }
+
+    private static boolean wasAtLimit(Series percent) {
+        long count = IntStream.range(0, percent.size())
+                .filter(i -> percent.secondsAgo()[i] < QUEUE_SECONDS && percent.values()[i] >= AT_LIMIT_PERCENT)
+                .count();
+        return count >= QUEUE_VALUES;
     }
 
     /** Returns null also if a jump at the end was larger than the steady growth. */

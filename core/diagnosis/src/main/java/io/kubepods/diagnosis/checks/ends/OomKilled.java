@@ -4,6 +4,7 @@ import static io.kubepods.diagnosis.HumanUnits.bytes;
 import static io.kubepods.diagnosis.HumanUnits.limit;
 
 import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.FixWords;
@@ -28,7 +29,10 @@ public final class OomKilled implements Check {
     public static final String ID = "oom_killed";
 
     private static final String AGAIN = "If it is killed again, find out what fills the memory.";
+    private static final String ALREADY_RAISED = "Nothing. The spec has a higher limit by now.";
     private static final String MAY_LEAK = "Its memory was still growing, so look for a leak if it is killed again.";
+    private static final String MAY_QUEUE =
+            "It was also at its CPU limit for minutes. If it queues its work in memory, it needs a higher limits.cpu.";
 
     /** Workers that are killed within a shorter time are no loop. The kubelet waits so long before a second restart. */
     private static final Duration SEPARATE_KILLS = Duration.ofSeconds(10);
@@ -42,7 +46,7 @@ public final class OomKilled implements Check {
                                 + " kernel's counters decide, because the pod's status can miss an OOM kill, or claim one that did not happen."
                                 + " Look at the working set before the kill. A leak, or a cache without a bound, grows steadily after each start."
                                 + " Under a limit that is too low, the kill comes at the start or with a peak of load.",
-                        "Raise the limit that was hit. If it is killed again, look for a leak.",
+                        "Raise the limit that was hit. If it is killed again, look for a leak. If a resize has not reached the kernel, replace the pod.",
                         OomEvidence.EXPLAINS)
                 .alerts(Trigger.at(Alert.OOM, 1), Trigger.at(Alert.OOM_LOOP, 3).spanning(SEPARATE_KILLS));
     }
@@ -54,11 +58,23 @@ public final class OomKilled implements Check {
             return Result.FINE;
         }
         OomIncident oom = end.oom();
-        Problem.Builder problem =
-                oom == null ? ofStatus(end) : ofKernel(oom, GrowthEvidence.mayLeak(end) ? MAY_LEAK : AGAIN);
+        Problem.Builder problem = oom == null ? ofStatus(end) : ofKernel(oom, ifAgain(end));
         OomEvidence.add(problem, end);
-        RuntimeEvidence.addToOomKill(problem, end);
-        return Result.of(problem);
+        if (end.followsFailedResize()) {
+            problem.evidence("A resize had raised that limit in the spec, but the kernel still had the old one.")
+                    .cause(Cause.of(Cause.Kind.FAILED_RESIZE))
+                    .fix("Replace the pod. Check first that its template has the new limit too.");
+        } else {
+            RuntimeEvidence.addToOomKill(problem, end);
+        }
+        return Result.of(end.isLimitRaised() == null ? problem : problem.fix(ALREADY_RAISED));
+    }
+
+    private static String ifAgain(Termination end) {
+        if (!GrowthEvidence.mayLeak(end)) {
+            return AGAIN;
+        }
+        return GrowthEvidence.mayQueueWork(end) ? MAY_LEAK + " " + MAY_QUEUE : MAY_LEAK;
     }
 
     /** True if steady growth has filled the limit that was hit, and the runtime's settings do not explain that. */

@@ -6,7 +6,11 @@ import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.FactsText;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.ends.termination.Termination;
+import io.kubepods.measure.history.Series;
+import io.kubepods.measure.history.Timeline;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +36,30 @@ class OomKilledTest {
     void verdicts(String facts, String verdict) {
         Problem problem = EndProblems.problem(FactsText.end("cause=OOM, " + facts));
         FactsText.assertVerdict(verdict, problem.id() + " " + FactsText.line(problem));
+    }
+
+    /** Its memory has grown to the limit, and it was throttled in every period of its last two minutes. */
+    @ParameterizedTest
+    @CsvSource({"0.1, true", "0.9, false"})
+    void aBusyGarbageCollectorNeedsNoCpu(double collectorShare, boolean namesCpu) {
+        Series throttled = new Series(
+                IntStream.range(0, 12).map(i -> 110 - 10 * i).toArray(),
+                LongStream.generate(() -> 100).limit(12).toArray());
+        Series none = new Series(new int[0], new long[0]);
+        Termination kill = FactsText.end("cause=OOM, oom.cause=CONTAINER_LIMIT, oom.limitBytes=64Mi, exit.code=137, "
+                + "memory.trend.fromBytes=8Mi, memory.trend.toBytes=60Mi, memory.trend.peakBytes=60Mi, "
+                + "memory.trend.seconds=300, memory.trend.bytesPerSecond=200000, "
+                + "before.0.runtime.threads.collectorCores=1, before.0.runtime.threads.collectorShare="
+                + collectorShare);
+        Termination end = Termination.builder(kill.time(), kill.cause())
+                .oom(kill.oom())
+                .containers(kill.containers())
+                .measured(kill.before(), null)
+                .history(List.of(
+                        new Timeline("app", "", kill.time(), null, null, null, null, none, none, throttled, null)))
+                .build();
+
+        assertEquals(namesCpu, EndProblems.problem(end).fix().contains("limits.cpu"));
     }
 
     @Test
