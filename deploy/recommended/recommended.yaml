@@ -406,7 +406,12 @@ spec:
             storage limit, or the node was short of disk space. {{- else if eq $labels.resource
             "memory" "inodes" "pids" }}The node was short of {{ $labels.resource }}.{{
             end }} {{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{
-            end }} {{- if eq $labels.workload "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert="evicted",
+            end }} {{- if eq $labels.resource "memory" }}{{- range printf `topk(1, last_over_time(kubepods_alert_evicted_working_set_bytes{cluster=%q,
+            namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels
+            "cluster") $labels.namespace $labels.workload (index $labels "container")
+            (index $labels "limit") | query }} Pod {{ .Labels.pod }} requested {{ .Labels.pod_request
+            }}, but used {{ .Value | humanize1024 }}. Raise its requests.memory.{{ end
+            }}{{ end }} {{- if eq $labels.workload "*" }}{{- range printf `topk(1, last_over_time(kubepods_alert{alert="evicted",
             cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index
             $labels "cluster") $labels.namespace $labels.workload (index $labels "container")
             (index $labels "limit") | query }} One of the pods is {{ .Labels.pod }}.{{
@@ -806,7 +811,7 @@ spec:
               zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
             floor(1000 * last_over_time(kubepods_alert_recommended_cores{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m]) + 0.5)
             or 0 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload!=""}[30m]))
-          or last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload=""}[30m])
+          or 1 * last_over_time(kubepods_alert{alert="node_cpu_contention", muted_by="", exported_namespace="", workload=""}[30m])
         labels:
           severity: warning
       - alert: KubepodsNodeMemoryStall
@@ -839,7 +844,7 @@ spec:
                 zone, availability_zone, cloud_availability_zone, topology_kubernetes_io_zone, instance_type, host_type, node_kubernetes_io_instance_type, kubernetes_io_hostname, kubernetes_io_arch) (
               ceil(last_over_time(kubepods_alert_recommended_bytes{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[30m]) / 2^20)
               or 0 * last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload!=""}[30m])))
-          or last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload=""}[30m])
+          or 1 * last_over_time(kubepods_alert{alert="node_memory_stall", muted_by="", exported_namespace="", workload=""}[30m])
         labels:
           severity: warning
     - interval: 1m
@@ -1005,9 +1010,9 @@ spec:
         record: namespace_pod:kubepods_cpu_usage_seconds:rate5m
       - expr: max_over_time(kubepods_pod_memory_working_set_bytes[5m])
         record: namespace_pod:kubepods_memory_working_set_bytes:max5m
-      - expr: rate(kubepods_container_cpu_usage_seconds_total[5m]) and last_over_time(kubepods_container_cpu_effective_limit_cores[5m])
+      - expr: rate(kubepods_container_cpu_usage_seconds_total[5m]) and count_over_time(kubepods_container_cpu_effective_limit_cores[5m])
         record: namespace_pod_container:kubepods_cpu_usage_seconds:rate5m
-      - expr: max_over_time(kubepods_container_memory_working_set_bytes[5m]) and last_over_time(kubepods_container_memory_limit_bytes[5m])
+      - expr: max_over_time(kubepods_container_memory_working_set_bytes[5m]) and count_over_time(kubepods_container_memory_limit_bytes[5m])
         record: namespace_pod_container:kubepods_memory_working_set_bytes:max5m
       - expr: avg_over_time(kubepods_container_cpu_throttle_ratio[5m])
         record: namespace_pod_container:kubepods_cpu_throttle_ratio:avg5m
