@@ -302,7 +302,8 @@ class ProfilesTest {
             int zerosOfOoms = 110;
             int peaksRequestsAndPressure = 4 * 220;
             int shares = 110;
-            assertTrue(troubled.alerts <= 4_600 + delays + alerts + zerosOfOoms + shares, troubled::toString);
+            int sharesWithDrift = 220; // the kernel then has a memory limit for both containers
+            assertTrue(troubled.alerts <= 4_600 + delays + alerts + zerosOfOoms + sharesWithDrift, troubled::toString);
             assertTrue(
                     usual.lean
                             <= 9_000 + killCounters + delays + alerts + zerosOfOoms + peaksRequestsAndPressure + shares,
