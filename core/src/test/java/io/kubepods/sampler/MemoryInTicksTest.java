@@ -135,7 +135,7 @@ class MemoryInTicksTest extends NodeScenario {
         }
         Trend trend = container().trend();
         assertNotNull(trend);
-        assertEquals(700, trend.peakBytes() >> 20, 15);
+        assertEquals(700, (double) (trend.peakBytes() >> 20), 15);
 
         node.count(CONTAINER, PlainNode.Event.OOM_KILL, 1);
         node.ticks(2);
