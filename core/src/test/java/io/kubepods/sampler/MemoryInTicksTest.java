@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.kubepods.PlainNode;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.history.Series;
+import io.kubepods.measure.limits.Limits;
 import io.kubepods.measure.node.ContainerState;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -115,6 +116,16 @@ class MemoryInTicksTest extends NodeScenario {
         use(100, 200, 0);
         node.ticks(75);
         assertEquals(List.of(304L), history(4).stream().distinct().toList());
+    }
+
+    @Test
+    void sharedAndUnwrittenMemoryAreKnownBeforeAnEnd() {
+        start(100, 0, 200);
+        node.write(CONTAINER, "memory.stat", "inactive_file 0\nshmem 4096\nfile_dirty 8192\nfile_writeback 1000\n");
+        node.tick();
+        Limits last = requireNonNull(container().limits()).beforeEnd(node.clock.nanos());
+        assertEquals(4_096, last.shmemBytes());
+        assertEquals(9_192, last.unwrittenBytes());
     }
 
     @Test

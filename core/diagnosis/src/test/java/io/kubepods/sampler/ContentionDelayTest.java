@@ -90,6 +90,19 @@ class ContentionDelayTest extends DiagnosedScenario {
                 .seconds();
     }
 
+    @ParameterizedTest
+    @CsvSource({"400, false", "200, true"})
+    void theNodesPressureIsAShortageOnlyIfThrottlingDoesNotExplainIt(long throttledMillis, boolean isShortage)
+            throws IOException {
+        create("1");
+        node.reads.clear();
+        for (int i = 0; i < 5; i++) {
+            throttled += 1_000 * throttledMillis * CPUS;
+            second(400, 0);
+        }
+        assertEquals(isShortage, node.readsOf(API, "cpu.pressure") == 5, "a shortage is measured in each second");
+    }
+
     /** Each second is the server's wait in milliseconds. The first row is the example in ContentionDelay. */
     @ParameterizedTest
     @CsvSource({
