@@ -76,7 +76,8 @@ public final class KernelMetrics implements MetricSource {
         // A table has families, and a function for a subject's labels. A large one also has a key, under which it
         // caches these labels.
         boolean hasHistogram = settings.profile().has("kubepods_container_cpu_throttle_tick_ratio");
-        containers = settings.table(ContainerFamilies.all(hasHistogram), ContainerFamilies::labels, Revision::ofContainer);
+        containers =
+                settings.table(ContainerFamilies.all(hasHistogram), ContainerFamilies::labels, Revision::ofContainer);
         peaks = settings.table(ContainerFamilies.PEAKS, ContainerFamilies::labels, MemoryPeaks.Peak::name);
         pods = settings.table(podFamilies(settings), KernelMetrics::podLabels, Revision::ofPod);
         slices = settings.table(SliceFamilies.ALL, slice -> Labels.of("slice", slice.label()));

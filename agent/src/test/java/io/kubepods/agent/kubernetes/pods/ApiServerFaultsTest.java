@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -317,13 +315,16 @@ class ApiServerFaultsTest extends WatcherScenario {
     void awaitSyncWaitsForTheNode() throws Exception {
         server.respondWith(RequestKind.NODE, new StubResponse(200, "{", true));
         watcher.start();
-        CompletableFuture<Boolean> names = CompletableFuture.supplyAsync(() -> {
-            try {
-                return watcher.awaitSync(Duration.ofMinutes(1)) && watcher.errors(Reason.NODE) == 1;
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }, task -> new Thread(task).start()); // on two CPUs, the HTTP client of JDK 25 needs the common pool's only thread
+        CompletableFuture<Boolean> names = CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return watcher.awaitSync(Duration.ofMinutes(1)) && watcher.errors(Reason.NODE) == 1;
+                    } catch (InterruptedException e) {
+                        throw new IllegalStateException(e);
+                    }
+                },
+                task -> new Thread(task)
+                        .start()); // on two CPUs, the HTTP client of JDK 25 needs the common pool's only thread
         Wait.until("the node is asked for", () -> server.requestCount(RequestKind.NODE) == 1 && watcher.isSynced());
         server.respondWith(RequestKind.NODE, null);
         assertTrue(names.get());
