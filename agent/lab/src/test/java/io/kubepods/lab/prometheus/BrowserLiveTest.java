@@ -28,7 +28,7 @@ class BrowserLiveTest {
                 Browser browser = new Browser(directory.resolve("profile"))) {
             browser.show(1_200, 760, false);
             browser.open("http://127.0.0.1:" + demo.port() + "/");
-            assertEquals("29", browser.evaluate("document.querySelectorAll('tbody tr').length"));
+            assertEquals("30", browser.evaluate("document.querySelectorAll('tbody tr').length"));
 
             assertTrue(browser.evaluate(NAMES).startsWith("suggest,auth,frontend,basket,"));
             // The page refreshes itself until the user stops it.
