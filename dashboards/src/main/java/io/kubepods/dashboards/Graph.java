@@ -142,7 +142,7 @@ record Graph(
 
     private Object legend() {
         if (lines.stream().anyMatch(line -> line.role == Role.POD)) {
-            return legendTable("Max", "max");
+            return legendTable("Max", "min", "max"); // for the memory that is left, the minimum matters
         }
         if (links.isEmpty()) {
             return object("displayMode", "list", "placement", "bottom", "showLegend", true, "calcs", List.of());
