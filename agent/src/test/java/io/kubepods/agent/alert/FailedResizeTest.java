@@ -86,7 +86,7 @@ class FailedResizeTest extends AlertScenario {
         node.pass(20);
         api.main.resizeWithoutPod(1_536);
         node.pass(20);
-        assertExplains("api-0", "Fix Nothing. The spec has a higher limit by now.");
+        assertExplains("api-0", "Fix The spec has a higher limit by now. If it is killed at the old one again");
         api.main.startAgain();
         node.pass(secondsUntilKill);
         api.main.killProcessAtPodsLimit();

@@ -29,7 +29,8 @@ public final class OomKilled implements Check {
     public static final String ID = "oom_killed";
 
     private static final String AGAIN = "If it is killed again, find out what fills the memory.";
-    private static final String ALREADY_RAISED = "Nothing. The spec has a higher limit by now.";
+    private static final String ALREADY_RAISED =
+            "The spec has a higher limit by now. If it is killed at the old one again, replace the pod.";
     private static final String MAY_LEAK = "Its memory was still growing, so look for a leak if it is killed again.";
     private static final String MAY_QUEUE =
             "It was also at its CPU limit for minutes. If it queues its work in memory, it needs a higher limits.cpu.";
