@@ -77,14 +77,16 @@ final class OomAttribution {
             UnexplainedEvents unexplained,
             @Nullable CgroupOomCounters partlyRead,
             boolean mayHaveUnseenChild) {
-        boolean isAnotherOom = unexplained.groupKills() > 0 || (mayHaveUnseenChild && unexplained.ooms() > 0);
+        List<CgroupOomCounters> suspects = suspects(parent);
+        boolean mayBeElsewhere = mayHaveUnseenChild || suspects.size() > 1;
+        boolean isAnotherOom = unexplained.groupKills() > 0 || (mayBeElsewhere && unexplained.ooms() > 0);
         if (partlyRead != null && !isAnotherOom) {
             return partlyRead;
         }
         if (mayHaveUnseenChild) {
             return cgroups.addNeverRead(parent, UNKNOWN_NAME);
         }
-        CgroupOomCounters only = onlyRemovedChild(parent, unexplained);
+        CgroupOomCounters only = onlyRemovedChild(parent, suspects, unexplained);
         return only != null ? only : addUnknownChild(parent);
     }
 
@@ -95,12 +97,17 @@ final class OomAttribution {
         }
     }
 
-    /** Returns null unless all suspects are instances of one container, or there is just one suspect. */
-    private @Nullable CgroupOomCounters onlyRemovedChild(CgroupOomCounters parent, UnexplainedEvents unexplained) {
-        List<CgroupOomCounters> suspects = parent.children().stream()
+    /** The removed children that may have had the kills. */
+    private List<CgroupOomCounters> suspects(CgroupOomCounters parent) {
+        return parent.children().stream()
                 .filter(child -> child.isRemoved() && !child.hasOutlivedKillsOf(parent))
                 .filter(child -> !child.owner.isSandbox() && !hasGroupKillInLog(child))
                 .toList();
+    }
+
+    /** Returns null unless all suspects are instances of one container, or there is just one suspect. */
+    private static @Nullable CgroupOomCounters onlyRemovedChild(
+            CgroupOomCounters parent, List<CgroupOomCounters> suspects, UnexplainedEvents unexplained) {
         if (suspects.isEmpty()) {
             return null;
         }

@@ -385,6 +385,22 @@ class OomLedgerTest extends NodeScenario {
         assertEquals("4 container_limit=1", oom.shown("shop-0/log"));
     }
 
+    /** Without a group kill, only the pod's OOM event shows that the rest is no part of the first container's OOM. */
+    @Test
+    void aPartlyReadContainerDoesNotGetTheOomOfAnother() {
+        oom.twoContainers("max");
+        oom.ooms(containerPath(1, 2), 1);
+        oom.victims(containerPath(1, 2), 1);
+        oom.tick();
+        oom.remove(containerPath(1, 2));
+        oom.ooms(containerPath(1, 1), 1);
+        oom.victims(containerPath(1, 1), 1);
+        oom.remove(containerPath(1, 1));
+        oom.settle();
+        assertEquals("1 container_limit=1", oom.shown("shop-0/log"));
+        assertEquals("1 container_limit=1", oom.shown("shop-0"));
+    }
+
     /** The container is removed after the tick has listed it and before it is read. The next tick finds it removed. */
     @Test
     void containerRemovedWhileItIsRead() {
