@@ -127,7 +127,7 @@ class PrometheusDashboardsLiveTest {
     }
 
     private static String filledIn(String expression, Map<String, String> variables) {
-        String filled = expression.replace(":4m]", ":1s]");
+        String filled = expression.replaceAll(":(4m|30s)]", ":1s]"); // the store has only half a minute
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             filled = filled.replace("$" + variable.getKey(), variable.getValue());
         }
