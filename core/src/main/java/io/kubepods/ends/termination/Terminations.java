@@ -64,7 +64,7 @@ public final class Terminations {
         return recorder.drainUnreported(Termination::isSettled);
     }
 
-    /** The OOM kills of this last time. A kill from the time without an agent counts from this agent's start, or no scrape might see it. */
+    /** Returns the kills that are younger than this. A kill while no agent ran counts from this agent's start, or no scrape might see it. */
     public List<Termination> recentKills(Duration length) {
         Instant since = clock.now().minus(length);
         boolean hasJustStarted = !clock.wasRunning(since);
