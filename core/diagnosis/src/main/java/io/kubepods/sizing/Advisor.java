@@ -75,7 +75,8 @@ public final class Advisor {
         FOR_CACHE
     }
 
-    private record Result(Inputs inputs, @Nullable PodRecommendation recommendation) {}
+    /** @param inputs null after one of their containers was removed */
+    private record Result(@Nullable Inputs inputs, @Nullable PodRecommendation recommendation) {}
 
     public Advisor(
             NodeModel model,
@@ -125,10 +126,28 @@ public final class Advisor {
     /** Call before the model forgets the cgroup. */
     public void removed(Cgroup cgroup, long now) {
         ContainerState container = model.containerOf(cgroup);
-        Pod pod = container == null ? null : container.pod().fromApi();
-        if (container != null && pod != null && container.isShown() && container.isNamed()) {
+        if (container == null) {
+            return;
+        }
+        Pod pod = container.pod().fromApi();
+        if (pod != null && container.isShown() && container.isNamed()) {
             end(container, pod, now);
         }
+        forgetInputsWith(container);
+    }
+
+    /** The inputs would keep the container in the heap until the next scrape, which may never come. */
+    private void forgetInputsWith(ContainerState container) {
+        String uid = uidOf(container.pod());
+        Result result = results.get(uid);
+        if (result != null && result.inputs != null && result.inputs.running().contains(container)) {
+            results.put(uid, new Result(null, result.recommendation));
+        }
+    }
+
+    private static String uidOf(PodState state) {
+        Pod pod = state.fromApi();
+        return pod == null ? state.uid() : pod.uid();
     }
 
     private void end(ContainerState container, Pod pod, long now) {
@@ -187,8 +206,7 @@ public final class Advisor {
 
     /** The recommendations for the pod's containers, also for those that do not run now. */
     public List<Recommendation> ofContainers(PodState state) {
-        Pod pod = state.fromApi();
-        Result result = results.get(pod == null ? state.uid() : pod.uid());
+        Result result = results.get(uidOf(state));
         PodRecommendation advice = result == null ? null : result.recommendation;
         return advice == null
                 ? List.of()
@@ -355,7 +373,7 @@ public final class Advisor {
                     endedOf.getOrDefault(workload, List.of()),
                     killedRunsOf.getOrDefault(workload, List.of()));
             Result result = before.get(pod.uid());
-            if (result == null || isOfAll || !result.inputs.equals(inputs)) {
+            if (result == null || isOfAll || !inputs.equals(result.inputs)) {
                 Result computed = new Result(inputs, advisor.recommend(inputs, now));
                 result = result != null && result.equals(computed) ? result : computed; // the new one dies young
             }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.OpenDescriptors;
 import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.readers.MemoryReader;
 import java.lang.ref.WeakReference;
 import java.util.List;
@@ -64,6 +65,16 @@ class LeaksTest extends DiagnosedScenario {
         node.shown();
         System.gc();
         cgroups.forEach(cgroup -> assertNull(cgroup.get()));
+    }
+
+    /** New containers need the room, even while Prometheus is down. */
+    @Test
+    void needsNoScrapeToFreeAContainer() {
+        WeakReference<ContainerState> container = new WeakReference<>(node.only());
+        deletePod();
+        node.ticks(5);
+        System.gc();
+        assertNull(container.get());
     }
 
     private List<Cgroup> containerAndPod() {
