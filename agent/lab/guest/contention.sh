@@ -47,7 +47,7 @@ measure() { # CASE THREADS QUOTA
   sleep 35 # the length of the measurement
   local ratio neighbour
   ratio=$(get agent '/metrics?name[]=kubepods_container_cpu_contention_ratio' | awk '/pod="measured"/ {print $2}')
-  neighbour=$(get agent /api/v1/explain?pod=measured | sed -n 's/.*above their requests: \([^ ]*\).*/\1/p')
+  neighbour=$(get agent /api/v1/explain?pod=measured | sed -n 's/.*above their requests while pods waited: \([^ ]*\).*/\1/p')
   echo "result $1 $2 ${ratio:-NaN} $(waited) ${neighbour:-none}"
   put kubepods.slice cgroup.kill=1
   for each in /sys/fs/cgroup/"$burstable"/*/*.scope; do await rmdir "$each" 2>/dev/null; done

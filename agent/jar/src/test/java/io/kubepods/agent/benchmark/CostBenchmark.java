@@ -2,6 +2,7 @@ package io.kubepods.agent.benchmark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.Repository;
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
  * -Dbenchmark.pods=110,250} selects the numbers of pods.
  */
 class CostBenchmark {
-    private static final Path LAB = Path.of("lab").toAbsolutePath();
+    private static final Path LAB = Repository.path("agent/lab");
 
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
