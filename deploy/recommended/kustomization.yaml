@@ -1,4 +1,4 @@
-# The objects of the chart with its recommended values. Enter your image and your stack, and run: kubectl apply -k deploy/recommended
+# The objects of the chart with its default values. Enter your image and your stack, and run: kubectl apply -k deploy/recommended
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: kubepods-exporter

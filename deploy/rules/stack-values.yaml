@@ -18,7 +18,7 @@ alertmanager:
     inhibit_rules:
     - source_matchers: [alertname = KubepodsOomLoop]
       target_matchers: [alertname = KubepodsOom]
-      equal: [cluster, namespace, workload_kind, workload, pod, container]
+      equal: [cluster, namespace, workload_kind, workload, container]
     # The plain alert is not sent if another alert already reports its kill.
     - source_matchers: [alertname =~ KubepodsOom|KubepodsOomLoop]
       target_matchers: [alertname = KubepodsOomKill]

@@ -251,7 +251,7 @@ tests:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 256Mi (container_limit). Raise limits.memory and requests.memory to 512Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
-# An older agent gives only a runtime's option.
+# The fix is only a runtime's option.
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="-XX:MaxRAMPercentage", option="-XX:MaxRAMPercentage=75", limit="2Gi", namespace="shop", workload_kind="Deployment", workload="web", container="c", pod="a"}', values: '1 stale'}
@@ -558,3 +558,64 @@ tests:
         summary: "Container c of StatefulSet shop/api keeps running out of memory."
         description: "It was killed at least three times at a memory limit (pod_limit). Run: kubectl kubepods explain StatefulSet/api -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+- name: an agent that is down, one without an address, and a node without one
+  interval: 1m
+  input_series:
+  - {series: 'up{job="kubepods-exporter", instance="down"}', values: '0x20'}
+  - {series: 'up{job="kubepods-exporter", instance="restarted"}', values: '1x5 0x3 1x10'}
+  - {series: 'up{job="kubepods-exporter", instance="removed"}', values: '1x5 0'}
+  - {series: 'kube_pod_info{namespace="a", node="stuck", created_by_kind="DaemonSet", created_by_name="kubepods-exporter"}', values: '1x20'}
+  - {series: 'kube_pod_info{namespace="a", node="fine", created_by_kind="DaemonSet", created_by_name="kubepods-exporter", pod_ip="10.0.0.1"}', values: '1x20'}
+  - {series: 'kube_pod_info{namespace="a", node="other", created_by_kind="DaemonSet", created_by_name="fluent-bit"}', values: '1x20'}
+  - {series: 'kube_daemonset_status_desired_number_scheduled{namespace="b", daemonset="kubepods-exporter"}', values: '3x20'}
+  - {series: 'kube_daemonset_status_current_number_scheduled{namespace="b", daemonset="kubepods-exporter"}', values: '0x20'}
+  - {series: 'kube_daemonset_status_desired_number_scheduled{namespace="a", daemonset="kubepods-exporter"}', values: '2x20'}
+  - {series: 'kube_daemonset_status_current_number_scheduled{namespace="a", daemonset="kubepods-exporter"}', values: '2x20'}
+  promql_expr_test:
+  - expr: count by (alertname, instance, namespace, node) (last_over_time(ALERTS{alertstate="firing"}[1h]))
+    eval_time: 20m
+    exp_samples:
+    - {labels: '{alertname="KubepodsAgentDown", instance="down"}', value: 1}
+    - {labels: '{alertname="KubepodsAgentMissing", namespace="a", node="stuck"}', value: 1}
+    - {labels: '{alertname="KubepodsAgentMissing", namespace="b"}', value: 1}
+- name: "KubepodsLabelsOverridden: the scrape has moved the namespace, so no alert names the agent's"
+  interval: 1m
+  input_series:
+  - {series: 'kubepods_pod_info{job="j", namespace="agent", exported_namespace="shop", pod="p"}', values: '_x5 1x10'}
+  - {series: 'kubepods_alert{alert="oom", job="j", namespace="agent", exported_namespace="shop", pod="p"}', values: '_x5 300x10'}
+  alert_rule_test:
+  - {alertname: KubepodsLabelsOverridden, eval_time: 2m, exp_alerts: []}
+  - {alertname: KubepodsOom, eval_time: 10m, exp_alerts: []}
+  - alertname: KubepodsLabelsOverridden
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {job: j, namespace: agent, severity: warning}
+      exp_annotations:
+        summary: The alerts about pods are off, because the scrape of the job j replaces their namespace.
+        description: Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
+# A workload that fills the memory of a node is asked for a higher request.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="node_memory_stall", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Deployment", workload="encoder", container="c", setting="requests.memory", node="oak"}', values: '5 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="node_memory_stall", cause="workload", culprit="media/encoder", namespace="media", workload_kind="Deployment", workload="encoder", container="c", setting="requests.memory", node="oak"}', values: '3221225472 stale'}
+  alert_rule_test:
+  - alertname: KubepodsNodeMemoryStall
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {alert: "node_memory_stall", cause: "workload", culprit: "media/encoder", namespace: "media", workload_kind: "Deployment", workload: "encoder", container: "c", setting: "requests.memory", severity: warning}
+      exp_annotations:
+        summary: media/encoder makes pods wait for the memory of its nodes.
+        description: "Other pods wait. media/encoder holds far more memory than it requests. If it needs that much, raise requests.memory to 3072Mi for its container c, so that it gets a node with enough room. Run: kubectl kubepods explain Deployment/encoder -n media"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall
+# The series loses its label recommended in minute 5. It stays one alert, which has fired from the start.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="oom", namespace="shop", workload="web", limit="1Gi", pod="a", recommended="2Gi"}', values: '1x4 stale'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", namespace="shop", workload="web", limit="1Gi", pod="a", recommended="2Gi"}', values: '2147483648x4 stale'}
+  - {series: 'kubepods_alert{alert="oom", namespace="shop", workload="web", limit="1Gi", pod="a"}', values: '_x5 1x40'}
+  - {series: 'kubepods_alert_recommended_bytes{alert="oom", namespace="shop", workload="web", limit="1Gi", pod="a"}', values: '_x5 2147483648x40'}
+  promql_expr_test:
+  - expr: max by (alertname, recommended) (count_over_time(ALERTS[1h]))
+    eval_time: 40m
+    exp_samples: [{labels: '{alertname="KubepodsOom"}', value: 41}]

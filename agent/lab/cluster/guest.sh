@@ -8,6 +8,8 @@
 #   access, moved  for each path, the status without a token, with an unbound one and with the reader's; the same for metrics at /version
 #   delayed        the alerts when the delay of lab/bursts has returned often enough
 #   dashboards     the files for Grafana's sidecar
+#   wrong-label    Helm's refusal of a label that no Prometheus selects
+#   private        what another pod gets instead of a report
 #   without-*      the API server's refusals of the agent's pod without the namespace's label, and without the quota
 #   installations  the agent's image after an installation from the packaged chart, and from a git URL with kustomize
 #   cause          the output of the command in the first alert's description
@@ -45,15 +47,13 @@ try_agent() { # NAMESPACE LABELS
     api "$1/pods?dryRun=All" --no-fail -H 'Content-Type: application/json' --data-binary @-
 }
 
-# Waits until the rules have seen the pod's OOM, whether the classic ones alert or not. It is batch work without an owner, so its alert has
-# only the name of its container.
+# Waits until the rules have seen the pod's OOM. It is batch work without an owner, so its alert has only the name of its container.
 capture() { # DIRECTORY POD
-  await has_series "kubepods_container_oom_incidents_total{pod=\"$2\"} > 0"
+  await has_series "kubepods_ooms_total{pod=\"$2\"} > 0"
   await has_series "ALERTS{alert=\"oom\", container=\"$2\"}"
-  await has_series "timestamp(ALERTS{alertname=\"KubepodsThrottled\"}) > $(date +%s) + 6"
   mkdir "$out/$1"
   curl -sf "$agent:10990/metrics" >"$out/$1/metrics"
-  # The README makes reports private, so this asks from the agent's own network namespace.
+  # Reports are private, so this asks from the agent's own network namespace.
   nsenter --net --target "$(pgrep -f 'java @.*java.options' -o)" curl -sf localhost:10990/api/v1/oom >"$out/$1/oom"
   query 'last_over_time(ALERTS{alertstate="firing"}[1h])' >"$out/$1/alerts"
 }
@@ -63,22 +63,23 @@ status() { curl -s --retry 10 -o /run/body -w '%{http_code}' ${2:+-H "Authorizat
 try_tokens() { for path; do echo "$path $(status "$path") $(status "$path" "$unbound") $(status "$path" "$reader")"; done; }
 
 restrict_admission
-await kubectl apply --server-side --validate=false -f "$share/objects.yaml"
+add_stack
 run_pod old Always 'memory: 32Mi' "mkdir /tmp/once && exec $allocate; sleep 3600"
 run_pod spinner Always 'cpu: 50m' 'while :; do :; done'
 run_pod bursts Always 'cpu: 50m' 'while sleep 20; do timeout 1 sh -c "while :; do :; done"; done'
 await pod_has old '.status.containerStatuses[0].restartCount > 0'
+sleep 60 # a kill in the minute before the installation gets an alert
 
-REGISTRY='' STACK=stack COMMIT='' bash -e "$share/readme.sh"
+REGISTRY='' COMMIT='' bash -e "$share/readme.sh"
 api 'kubepods-exporter/configmaps?labelSelector=grafana_dashboard=1' | jq -r '.items[].data | keys[]' >"$out/dashboards"
+upgrade --set commonLabels.release=wrong 2>"$out/wrong-label" || true
 write_rules
-# The classic rules run beside the installed ones. They do not wait, and do not spare young containers.
-sed '/^    for: /d; s/< 300$/< 0/' deploy/rules/kubepods-exporter.rules.yaml >/run/classic.rules.yaml
 start_prometheus
 await has_new_agent
 try_agent unlabelled '' >"$out/without-label"
 try_agent labelled 'pod-security.kubernetes.io/enforce: privileged' >"$out/without-quota"
 await has_series 'up == 1'
+curl -s "$agent:10990/api/v1/oom" >"$out/private"
 # On this slow node, a scrape could otherwise see the pod before its OOM.
 pkill -STOP -x prometheus
 run_pod first Never 'memory: 32Mi' "$allocate" first
@@ -97,7 +98,7 @@ upgrade --set 'nodeSelector.kubernetes\.io/os=linux,web.privateReports=false'
 await has_new_agent
 capture upgraded meanwhile
 helm -n kubepods-exporter test kubepods-exporter | tee "$out/helm"
-await has_series 'ALERTS{alertname="KubepodsThrottledTooLong", alert="", pod="bursts"}'
+await has_series 'count(ALERTS{alertname="KubepodsThrottledTooLong", workload=~"bursts|spinner"}) > 1'
 curl -sf localhost:9090/api/v1/alerts >"$out/delayed"
 
 # Without the Operator, the agent's own series have no namespace.
@@ -125,7 +126,7 @@ mkdir /run/remote /run/overlay
 cp -r --parents deploy/recommended dashboards/*.json dashboards/kustomization.yaml /run/remote
 cd /run
 uninstall
-helm install kubepods-exporter kubepods-exporter-*.tgz --namespace kubepods-exporter --set recommended=true,commonLabels.release=stack >/dev/null
+helm install kubepods-exporter kubepods-exporter-*.tgz --namespace kubepods-exporter >/dev/null
 note_image package
 selected prometheusrules | jq -e '.groups[] | select(.name | contains("workloads"))' >/dev/null
 uninstall

@@ -16,6 +16,14 @@ has_new_agent() {
 has_no_agent() { api kubepods-exporter/pods | jq -e '.items == []' >/dev/null; }
 upgrade() { helm upgrade kubepods-exporter deploy/chart --namespace kubepods-exporter --reuse-values "$@" >/dev/null; }
 
+# Adds the Operator's kinds, and a Prometheus that selects objects as that of kube-prometheus-stack does. Its release is called stack.
+add_stack() {
+  await kubectl apply --server-side --validate=false -f agent/lab/cluster/objects.yaml
+  await create ../../../apis/monitoring.coreos.com/v1/namespaces/lab/prometheuses '{apiVersion: monitoring.coreos.com/v1, kind: Prometheus,
+    metadata: {name: stack}, spec: {podMonitorNamespaceSelector: {}, ruleNamespaceSelector: {},
+      podMonitorSelector: {matchLabels: {release: stack}}, ruleSelector: {matchLabels: {release: stack}}}}' >/dev/null
+}
+
 selected() { api "../../../apis/monitoring.coreos.com/v1/$1?labelSelector=release=stack" | jq -e '.items[0].spec'; }
 
 # What the Operator makes of the PodMonitor.

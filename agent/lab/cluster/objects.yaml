@@ -22,6 +22,14 @@ items:
 # The lab has no Prometheus Operator. These accept the chart's objects, which guest.sh then gives to Prometheus.
 - apiVersion: apiextensions.k8s.io/v1
   kind: CustomResourceDefinition
+  metadata: {name: prometheuses.monitoring.coreos.com}
+  spec:
+    group: monitoring.coreos.com
+    scope: Namespaced
+    names: {kind: Prometheus, plural: prometheuses}
+    versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+- apiVersion: apiextensions.k8s.io/v1
+  kind: CustomResourceDefinition
   metadata: {name: podmonitors.monitoring.coreos.com}
   spec:
     group: monitoring.coreos.com

@@ -10,7 +10,7 @@ share=$1 out=$1/out
 cd "$share/../../../.." # the repository
 . agent/lab/cluster/api.sh
 . agent/lab/cluster/monitoring.sh
-export REGISTRY='' STACK=stack COMMIT=0.1.0-SNAPSHOT
+export REGISTRY='' COMMIT=0.1.0-SNAPSHOT
 
 container() { # NAME SCRIPT
   echo "{name: $1, image: 'lab/box:1', command: [sh, -c, '$2'], resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: tmp, mountPath: /tmp}]}"
@@ -47,7 +47,7 @@ cause_kills() { # PREFIX
 }
 
 dmesg --follow >"$out/kernel" &
-await kubectl apply --server-side --validate=false -f agent/lab/cluster/objects.yaml
+add_stack
 bash -e "$share/readme.sh"
 upgrade --set prometheusRule.plain.throttleRatio=true,prometheusRule.plain.oomKill=true
 selected prometheusrules | jq '.groups |= map(select(.name | contains("plain")) | del(.rules[].for))' >/run/plain.rules.yaml

@@ -170,7 +170,7 @@ exec {events}<>$state/events
 exec {server}< <(exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$guest/../../../deploy/image/StaticApiServer.java" $state/pods.json $state/kubeconfig <$state/events)
 read -ru "$server" _ || exit
 warm_up=240 measure agent 10990 "$JAVA_HOME/bin/java" "${jvm[@]}" -jar "$JAR" --web.listen-address=127.0.0.1:10990 \
-  --kube.config=$state/kubeconfig --kube.node-name=node --state.file=$state/state.json --metrics.profile=lean --web.private-reports
+  --kube.config=$state/kubeconfig --kube.node-name=node --state.file=$state/state.json --metrics.profile=lean
 if [[ ${CADVISOR-} ]]; then
   exec {events}>/dev/null
   cadvisor=("$CADVISOR" --listen_ip=127.0.0.1 --containerd="$state/none" --docker="unix://$state/none" --podman="unix://$state/none")

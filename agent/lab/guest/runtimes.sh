@@ -79,12 +79,12 @@ serve() { # NAME MEMORY_IN_MIB OPTION
   end "$1"
 }
 label() { sed -n "s/.*[{,]$1=\"\([^\"]*\)\".*/\1/p" alert.txt; }
-has_alert() { get agent /metrics | grep '^kubepods_alert{.*pod="whole-limit".*recommended' >alert.txt; }
+has_alert() { get agent /metrics | grep '^kubepods_alert_recommended_bytes{.*pod="whole-limit"' >alert.txt; }
 
 # The second server has the values of the first one's alert.
 serve whole-limit 256 -XX:MaxRAMPercentage=100
 report has_alert
-serve obeyed "$(label recommended | tr -d Mi)" "$(label also_option)"
+serve obeyed "$(awk '{ print $NF / 2^20 }' alert.txt)" "$(label also_option)"
 
 jvm nine-tenths -XX:MaxRAMPercentage=90 idle
 jvm three-quarters -XX:MaxRAMPercentage=75 idle -Xmx2g

@@ -33,6 +33,11 @@ result() {
   local name
   for name in "${!agents[@]}"; do
     await_ticks "$name" 8
+    get "$name" /metrics >/dev/null
+  done
+  sleep 70 # A new series of kubepods_ooms_total stays at 0 for so long, and until it was scraped.
+  for name in "${!agents[@]}"; do
+    await_ticks "$name" 2
     get "$name" /metrics >"$name.$1"
   done
   (cd /sys/fs/cgroup && grep -H '' kubepods.slice/memory.events "${pods[@]/%//memory.events}") >truth."$1"

@@ -57,7 +57,9 @@ replace_agent() { # FLAG ...
 # An alert about an unknown pod waits for 30 s.
 settle() { await is_ready && sleep 45; }
 
-recommended() { sed -n "/alert=\"oom\"/{/pod=\"$1\"/{/limit=\"$2\"/s/.*recommended=\"\([^\"]*\)\".*/\1/p}}" "$out/scrapes" | head -n 1 | grep .; }
+recommended() { # POD LIMIT
+  grep "alert_recommended_bytes{alert=\"oom\".*limit=\"$2\".*pod=\"$1\"" "$out/scrapes" | awk 'NR == 1 { print $NF / 2^20 "Mi" }' | grep .
+}
 
 # Does what the alerts say. The first raise is too small, and the second one cures. Level full resizes the pod, and standard replaces it.
 follow_advice() { # LEVEL
@@ -81,7 +83,7 @@ dmesg --follow >"$out/kernel" &
 await create '' '{apiVersion: v1, kind: Namespace, metadata: {name: lab}}' >/dev/null
 upgrade --set metrics.profile=essential
 while sleep 5; do
-  scrape /metrics | grep -E '^kubepods_(alert|container_oom_incidents|pod_unattributed_oom_incidents)' | sed "s/^/$EPOCHSECONDS /" >>"$out/scrapes" || true
+  scrape /metrics | grep -E '^kubepods_(alert|ooms_total)' | sed "s/^/$EPOCHSECONDS /" >>"$out/scrapes" || true
 done &
 
 for level in full standard; do

@@ -38,7 +38,7 @@ helm install agents deploy/chart --namespace observing --create-namespace --set 
 
 await has_alert
 agent /api/v1/node >"$out/node.json"
-limit=$(sed -n '/^kubepods_alert{alert="node_cpu_contention"/s/.*recommended="\([^"]*\)".*/\1/p' "$out/metrics")
+limit=$(awk '/^kubepods_alert_recommended_cores.alert="node_cpu_contention"/ { print $NF }' "$out/metrics")
 kubectl patch deployment encoder -n lab -p "spec: {template: {metadata: {annotations: {kubepods-exporter/accept: throttled}},
   spec: {containers: [{name: main, resources: {limits: {cpu: $limit}}}]}}}"
 echo "$EPOCHSECONDS" >"$out/fixed"

@@ -11,10 +11,10 @@ usr/bin/docker-registry serve registry.yaml &>/run/registry.log &
 await curl -sf -o /dev/null "${registry%%/*}/v2/"
 
 release=(kubepods-exporter "oci://$registry/charts/kubepods-exporter" --version "$version" --plain-http --namespace kubepods-exporter)
-helm install "${release[@]}" --create-namespace --set metrics.profile=lean,web.privateReports=true --wait --timeout 8m
+helm install "${release[@]}" --create-namespace --wait --timeout 8m
 api kubepods-exporter/pods | jq -r '.items[0].status.containerStatuses[0].imageID' | grep -xFf published
 
-helm template "${release[@]}" --set prometheusRule.enabled=true,dashboards.enabled=true | grep -oE 'https://[^ "]*/blob/[^/]*' | sort -u |
+helm template "${release[@]}" | grep -oE 'https://[^ "]*/blob/[^/]*' | sort -u |
   diff - <(echo "$repository/blob/v$version")
 
 await create default/pods "{apiVersion: v1, kind: Pod, metadata: {name: large}, spec: {containers: [

@@ -6,15 +6,12 @@ share=$1 out=$1/out
 cd "$share/../../../.." # the repository
 . agent/lab/cluster/api.sh
 
-upgrade() { helm upgrade --install agents "${chart:-deploy/chart}" --namespace observing --create-namespace --reuse-values "$@" >/dev/null; }
+upgrade() { helm upgrade --install agents deploy/chart --namespace observing --create-namespace --reuse-values "$@" >/dev/null; }
 agent_address() { api observing/pods | jq -re '.items[] | select(.status.containerStatuses[0].ready and .metadata.deletionTimestamp == null) | .status.podIP + ":10990"'; }
 
-# The release begins with the values of the oldest chart, so the next upgrade reuses those.
 install_agent() {
-  if mkdir /run/oldest 2>/dev/null; then
-    cp -r deploy/chart/. /run/oldest/
-    cp deploy/checks/released-values/7c3463d.yaml /run/oldest/values.yaml
-    chart=/run/oldest upgrade --set web.privateReports=true,nameOverride=node-agent,plugin.prometheus=lab/prometheus-operated:9090 \
+  if mkdir /run/installed 2>/dev/null; then
+    upgrade --set nameOverride=node-agent,plugin.prometheus=lab/prometheus-operated:9090 \
       --set-json 'plugin.subjects=[{"kind": "ServiceAccount", "name": "oncall", "namespace": "lab"}]' --set kubelet.stats=true,kubeEvents=true,plugin.logs=true
   fi
   await agent_address >/dev/null

@@ -9,7 +9,7 @@ share=$1 out=$1/out
 cd "$share/../../../.." # the repository
 . agent/lab/cluster/api.sh
 . agent/lab/cluster/monitoring.sh
-export REGISTRY='' STACK=stack COMMIT=0.1.0-SNAPSHOT
+export REGISTRY='' COMMIT=0.1.0-SNAPSHOT
 
 # The pod runs its script for each line in the pipe /tmp/go. Polling would keep the guest busy.
 run_on_demand() { # POD LIMIT SCRIPT [SCRIPT_BEFORE_EACH_WAIT]
@@ -25,7 +25,7 @@ trigger() { # POD [FILE]
 }
 
 dmesg --follow >"$out/kernel" &
-await kubectl apply --server-side --validate=false -f agent/lab/cluster/objects.yaml
+add_stack
 bash -e "$share/readme.sh"
 upgrade --set podMonitor.interval=30s
 start_prometheus

@@ -22,7 +22,7 @@ has_new_agent() { [[ $(agent_address) != @(|"$agent") ]]; }
 install_agent
 # The exam fills the agent's lists, and a namespace may then keep only two records. This test and the plugin's need more, so start with an empty state.
 agent=$(agent_address)
-chart=/run/oldest upgrade --set state.hostPath=/var/lib/after-exam
+upgrade --set state.hostPath=/var/lib/after-exam
 await has_new_agent
 
 agent=$(agent_address) began=$EPOCHSECONDS

@@ -113,7 +113,8 @@ public final class Agent implements AutoCloseable {
         if (config.web().privateReports() && !agent.server.listensOnLoopback()) {
             log.warn(
                     "No client can get pages or JSON: --web.private-reports serves them only on 127.0.0.1 and ::1, but"
-                            + " --web.listen-address is {}. Leave out the host to listen on all addresses.",
+                            + " --web.listen-address is {}. Leave out the host to listen on all addresses, or set"
+                            + " --web.private-reports=false.",
                     config.web().listenAddress());
         }
         return agent;

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.StringNode;
  * The open alerts.
  *
  * <pre>
- * kubepods_alert{alert="oom_loop",cause="container_limit",container="api",limit="256Mi",namespace="shop",pod="api-0",problem="oom_killed",recommended="512Mi",setting="limits.memory",workload="api",workload_kind="StatefulSet"} 4.0
+ * kubepods_alert{alert="oom_loop",cause="container_limit",container="api",limit="256Mi",namespace="shop",pod="api-0",problem="oom_killed",setting="limits.memory",workload="api",workload_kind="StatefulSet"} 4.0
  * kubepods_alert{alert="node_near_eviction"} 1.0
  * </pre>
  */
@@ -43,7 +43,7 @@ final class AlertFamilies {
         addLabels(all, podLabels);
         all.add("kubepods_alert_recommended_bytes", alert -> toSet(Resource.MEMORY, alert))
                 .help(
-                        "Memory request or limit to set now, for the alert with the same labels. The label 'setting' names the field. The label 'recommended' has the value from when the alert opened.");
+                        "Memory request or limit to set now, for the alert with the same labels. The label 'setting' names the field.");
         addLabels(all, podLabels);
         all.add("kubepods_alert_recommended_cores", alert -> toSet(Resource.CPU, alert))
                 .help(
@@ -87,7 +87,7 @@ final class AlertFamilies {
             return Double.NaN;
         }
         if (value.hasNoRoom()) {
-            // Released rules would print an infinite amount of memory as the limit to set.
+            // For memory, the label no_room says it.
             return resource == Resource.CPU ? Double.POSITIVE_INFINITY : Double.NaN;
         }
         BigDecimal amount = QuantityReader.amount(StringNode.valueOf(value.text()));
@@ -119,7 +119,6 @@ final class AlertFamilies {
                         each -> raisesLimit(each) ? each.labels().fix().option() : "")
                 .text("exec_probe", each -> each.labels().fix().hasExecProbe() == null ? "" : "true")
                 .text("no_room", each -> each.labels().fix().hasNoRoom() ? "true" : "")
-                .text("recommended", each -> each.labels().recommended())
                 .text("leak", each -> each.labels().isLeak() ? "true" : "")
                 .text("culprit", each -> requireNonNullElse(each.labels().culprit(), ""))
                 .text("muted_by", each -> requireNonNullElse(each.labels().mutedBy(), ""))
@@ -134,7 +133,7 @@ final class AlertFamilies {
         return alert.labels().workload().name().equals(Owner.ANY_BATCH_POD);
     }
 
-    /** Released rules print the label option instead of the limit, so an option that needs the new limit has another label. */
+    /** The rules print the label option instead of a new limit, and also_option after it. */
     private static boolean raisesLimit(OpenAlert alert) {
         return alert.labels().setting().startsWith("limits.");
     }

@@ -1,7 +1,7 @@
 package io.kubepods.agent.metrics;
 
 import io.kubepods.ends.oom.OomIncident;
-import io.kubepods.ends.oom.OomSeries;
+import io.kubepods.ends.oom.ScrapedOoms;
 import io.kubepods.ends.oom.log.OomKill;
 import io.prometheus.metrics.model.snapshots.Exemplar;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Exemplars for OpenMetrics and protobuf: the latest OOM of each counter whose victim the kernel log names.
  *
  * <pre>
- * kubepods_container_oom_incidents_total{cause="container_limit",…} 2.0 # {command="java",pid="4711"} 1.0 1700000000.500
+ * kubepods_ooms_total{cause="container_limit",…} 2.0 # {command="java",pid="4711"} 1.0 1700000000.500
  * </pre>
  */
 final class OomExemplars {
@@ -30,7 +30,7 @@ final class OomExemplars {
                 Key key = new Key(
                         incident.namespace(),
                         incident.pod(),
-                        incident.container(),
+                        incident.hasIdForName() ? "" : incident.container(),
                         incident.cause().label());
                 newest.computeIfAbsent(key, k -> exemplar(incident, victim));
             }
@@ -49,9 +49,8 @@ final class OomExemplars {
         return newest.isEmpty();
     }
 
-    /** @param cause the value of the label {@code cause} */
     @Nullable
-    Exemplar of(OomSeries series, String cause) {
-        return newest.get(new Key(series.namespace(), series.pod(), series.container(), cause));
+    Exemplar of(ScrapedOoms.Key series) {
+        return newest.get(new Key(series.namespace(), series.pod(), series.container(), series.cause()));
     }
 }

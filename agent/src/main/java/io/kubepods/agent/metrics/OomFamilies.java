@@ -2,7 +2,6 @@ package io.kubepods.agent.metrics;
 
 import io.kubepods.agent.metrics.exposition.Families;
 import io.kubepods.agent.metrics.exposition.Family;
-import io.kubepods.agent.metrics.exposition.MetricUnits;
 import io.kubepods.ends.oom.DelayedCount;
 import io.kubepods.ends.oom.OomCause;
 import io.kubepods.ends.oom.OomSeries;
@@ -12,16 +11,14 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * OOM counts, which continue when a container restarts or a pod is replaced. Only kubepods_ooms_total makes sure that
- * each OOM is an increase. The others rise at once, possibly before their first scrape.
+ * each OOM is an increase. The counts of killed processes rise at once, possibly before their first scrape.
  *
  * <pre>
  * kubepods_ooms_total{cause="pod_limit",container="api",namespace="shop",pod="order-api-0",workload="order-api",workload_kind="StatefulSet"} 2.0
  * kubepods_container_oom_kills_total{container="api",namespace="shop",pod="order-api-0"} 4.0
- * kubepods_container_oom_incidents_total{cause="pod_limit",container="api",namespace="shop",pod="order-api-0"} 2.0
  * </pre>
  */
 final class OomFamilies {
@@ -37,30 +34,21 @@ final class OomFamilies {
             .text("workload", count -> count.key().workload().name())
             .toList();
 
-    static final List<Family<OomSeries>> CONTAINERS = Stream.concat(
-                    of(
-                            "kubepods_container_oom_kills_total",
-                            "kubepods_container_oom_incidents_total",
-                            "kubepods_container_oom_last_timestamp_seconds",
-                            "in the container, across restarts",
-                            OomSeries::counts)
-                            .stream(),
-                    lastLimit().stream())
-            .toList();
+    static final List<Family<OomSeries>> CONTAINERS = of(
+            "kubepods_container_oom_kills_total",
+            "kubepods_container_oom_last_timestamp_seconds",
+            "in the container, across restarts");
 
     static final List<Family<OomSeries>> PODS = of(
             "kubepods_pod_unattributed_oom_kills_total",
-            "kubepods_pod_unattributed_oom_incidents_total",
             "kubepods_pod_unattributed_oom_last_timestamp_seconds",
-            "in the pod that could not be assigned to a container",
-            OomSeries::counts);
+            "in the pod that could not be assigned to a container");
 
-    static final List<Family<OomTotals.Slice>> SLICES = of(
-            "kubepods_slice_oom_kills_total",
-            "kubepods_slice_oom_incidents_total",
-            "kubepods_slice_oom_last_timestamp_seconds",
-            "in all pods of the slice, deleted ones included",
-            OomTotals.Slice::counts);
+    static final List<Family<OomTotals.Slice>> SLICES = kills(
+                    "kubepods_slice_oom_kills_total",
+                    "in all pods of the slice, deleted ones included",
+                    OomTotals.Slice::counts)
+            .toList();
 
     private OomFamilies() {}
 
@@ -74,41 +62,23 @@ final class OomFamilies {
         return Labels.of("container", key.container(), "namespace", key.namespace(), "pod", key.pod());
     }
 
-    /** For alerts. The container may be gone, have another limit by now, or never have been scraped. */
-    private static List<Family<OomSeries>> lastLimit() {
-        Families<OomSeries> all = new Families<>();
-        all.add("kubepods_container_oom_last_limit_bytes", "cause")
-                .help(
-                        "Memory limit that the last OOM incident in the container hit. No series before the first one, or if the limit is not known.");
-        for (OomCause cause : OomCause.values()) {
-            all.with(cause.label(), subject -> MetricUnits.of(subject.counts().lastLimitBytes(cause)));
-        }
-        return all.toList();
-    }
-
-    private static <T> List<Family<T>> of(
-            String kills, String incidents, String lastTime, String where, Function<T, OomTotals.Counts> counts) {
-        Families<T> all = new Families<>();
-        all.amount(kills, subject -> counts.apply(subject).kills())
+    private static <T> Families<T> kills(String name, String where, Function<T, OomTotals.Counts> counts) {
+        return new Families<T>()
+                .amount(name, subject -> counts.apply(subject).kills())
                 .help(
                         "The kernel's count of OOM-killed processes "
                                 + where
                                 + " (memory.events oom_kill). One OOM usually adds 2 or more, because the first victim of a group kill counts twice. To count OOMs, use kubepods_ooms_total.");
-        all.add(incidents, "cause")
-                .help("OOM incidents " + where
-                        + ", by the limit that was hit. One incident may kill several processes. Incidents before the agent"
-                        + " first saw the pod are not included.");
-        for (OomCause cause : OomCause.values()) {
-            all.with(
-                    cause.label(),
-                    subject -> MetricUnits.of(counts.apply(subject).incidents(cause)));
-        }
+    }
+
+    private static List<Family<OomSeries>> of(String kills, String lastTime, String where) {
+        Families<OomSeries> all = kills(kills, where, OomSeries::counts);
         all.add(lastTime, "cause")
-                .help("Time of the last OOM incident " + where
-                        + ", in seconds since 1970. No series before the first one.");
+                .help("Time of the last OOM " + where
+                        + ", by the limit that was hit, in seconds since 1970. No series before the first one.");
         for (OomCause cause : OomCause.values()) {
-            all.with(cause.label(), subject -> {
-                Instant last = counts.apply(subject).last(cause);
+            all.with(cause.label(), series -> {
+                Instant last = series.counts().last(cause);
                 return last == null ? Double.NaN : last.toEpochMilli() / 1e3;
             });
         }

@@ -72,8 +72,9 @@ class AlertSeriesTest {
         assertSpans("oom api-0 0-9");
         assertEquals(
                 "{alert=oom, cause=container_limit, container=main, limit=256Mi, namespace=shop, pod=api-0, problem=oom_killed,"
-                        + " recommended=512Mi, setting=limits.memory, to_old_limit=requests.memory, workload=api, workload_kind=StatefulSet}",
+                        + " setting=limits.memory, to_old_limit=requests.memory, workload=api, workload_kind=StatefulSet}",
                 labels(0));
+        assertEquals("512Mi", node.spans().get(0).firstToSet());
     }
 
     @Test

@@ -37,8 +37,7 @@ class CrowdedNodeTest extends CrowdedScenario {
         assertExplains("web-0", "with 2 waiting pods. The cause is media/encoder.");
         assertExplains("encoder-0", "KubepodsNodeCpuContention is open");
         // The first burst is only seen in an average of five seconds.
-        assertTrue(
-                List.of("2100m", "2200m").contains(node.spans().get(0).labels().get("recommended")));
+        assertTrue(List.of("2100m", "2200m").contains(node.spans().get(0).firstToSet()));
         assertEquals("media", node.spans().get(0).labels().get("namespace"));
         assertEquals("encoder", node.spans().get(0).labels().get("workload"));
 
@@ -241,7 +240,7 @@ class CrowdedNodeTest extends CrowdedScenario {
         node.repeat(7 * 60, 1, () -> List.of(web, cache).forEach(each -> each.main.waitForMemory(400)));
         assertExplains("web-0", "because the node is short of memory");
         assertAlerts("node_memory_stall workload media/cache requests.memory");
-        assertEquals("3840Mi", node.spans().get(0).labels().get("recommended"));
+        assertEquals("3840Mi", node.spans().get(0).firstToSet());
         assertEquals(1, node.spans().get(0).lastValue());
 
         node.node.count(PlainNode.containerPath(1, 2), PlainNode.Event.OOM_KILL, 1);

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
+import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.agent.view.ReportJson;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,10 +32,14 @@ class FailedResizeTest extends AlertScenario {
     }
 
     private List<String> alerts() throws IOException {
-        return Exposition.of(node.scrapeNow(), "kubepods_alert").stream()
-                .map(each -> Stream.of("alert", "limit", "setting", "recommended")
-                        .map(each::label)
-                        .collect(Collectors.joining(" "))
+        List<Sample> scrape = node.scrapeNow();
+        return Exposition.of(scrape, "kubepods_alert").stream()
+                .map(each -> String.join(
+                                " ",
+                                each.label("alert"),
+                                each.label("limit"),
+                                each.label("setting"),
+                                AlertNode.toSet(scrape, each))
                         .strip())
                 .sorted()
                 .toList();

@@ -125,7 +125,7 @@ final class StoryJudge {
                     "a cured pod has no alert",
                     alert);
         }
-        String recommended = alert.label("recommended");
+        String recommended = AlertNode.toSet(node.scrapes.get(node.scrapes.size() - 1), alert);
         check(
                 recommended.isEmpty()
                         || limits.stream()

@@ -3,6 +3,7 @@ package io.kubepods.agent.alert;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.CapturedLog;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
@@ -90,7 +91,9 @@ class ThresholdsTest extends AlertScenario {
         pod.resize(200, mebibytes);
         node.pass(20 * 60);
 
-        assertEquals(List.of(mebibytes + "Mi"), labels("recommended"));
+        assertEquals(
+                List.of(mebibytes + "Mi"),
+                node.spans().stream().map(AlertNode.Span::firstToSet).toList());
     }
 
     @Test

@@ -36,8 +36,11 @@ class TrueAlertsTest extends AlertScenario {
         assertEquals(
                 List.of(expected),
                 node.spans().stream()
-                        .map(span -> Stream.of("alert", "pod", "container", "limit", "recommended")
-                                .flatMap(name -> Stream.ofNullable(span.labels().get(name)))
+                        .map(span -> Stream.concat(
+                                        Stream.of("alert", "pod", "container", "limit")
+                                                .flatMap(name -> Stream.ofNullable(
+                                                        span.labels().get(name))),
+                                        Stream.of(span.firstToSet()))
                                 .filter(value -> !value.isEmpty())
                                 .collect(Collectors.joining(" ")))
                         .toList());

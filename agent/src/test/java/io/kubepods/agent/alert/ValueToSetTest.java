@@ -97,10 +97,10 @@ class ValueToSetTest extends AlertScenario {
     }
 
     @Test
-    void theGaugeFollowsTheNeedButTheLabelStays() throws IOException {
+    void theGaugeFollowsTheNeedWithoutANewAlert() throws IOException {
         TestPod api = node.run("shop", "api-0");
         node.repeat(60, 20, () -> api.main.addWork(60, 1));
-        String first = node.spans().get(0).labels().get("recommended");
+        String first = node.spans().get(0).firstToSet();
         node.repeat(15, 20, () -> api.main.addWork(300, 1));
         assertEquals(List.of("throttled limits.cpu 800m"), gauges());
 

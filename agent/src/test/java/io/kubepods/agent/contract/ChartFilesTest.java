@@ -18,8 +18,7 @@ class ChartFilesTest {
     @CsvSource({
         "deploy/rules, exporter.rules.yaml, rules",
         "deploy/rules, plain.rules.yaml, rules",
-        "dashboards, .json, dashboards",
-        "deploy/chart, values.yaml, ."
+        "dashboards, .json, dashboards"
     })
     void theCopiesAreCurrent(String source, String suffix, String target) throws IOException {
         Path copies = Repository.path("deploy/chart/files").resolve(target);

@@ -23,7 +23,7 @@ class DashboardsTest {
     @Test
     void queriesUseOnlyServedMetricsAndLabels(@TempDir Path directory) throws Exception {
         ServedSeries served = ServedSeries.of(directory);
-        served.addRecorded(Rules.all());
+        served.addRecorded(Rules.all(Rules.RECORDINGS));
         Set<String> unknown = new TreeSet<>();
         for (Dashboard dashboard : Dashboard.all()) {
             for (String expression : expressions(dashboard)) {

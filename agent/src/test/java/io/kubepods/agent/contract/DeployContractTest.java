@@ -19,7 +19,6 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 @Tag("any-jdk")
 class DeployContractTest {
     private static final Path CHART = Path.of("../deploy/chart");
-    private static final Path RULES = Path.of("../deploy/rules/kubepods-exporter.rules.yaml");
     private static final Path DASHBOARDS = Path.of("../dashboards");
 
     private static final List<String> ALERT_LABELS = List.of(
@@ -33,7 +32,6 @@ class DeployContractTest {
             "namespace",
             "pod",
             "problem",
-            "recommended",
             "resource",
             "setting",
             "workload",
@@ -43,7 +41,7 @@ class DeployContractTest {
     void chartValues() throws IOException {
         Contract values = new Contract(
                 "chart-values.txt", "The chart no longer has: %s.", "Values files of released versions rely on it.");
-        readDefaults("", ChartValues.defaults(), values);
+        readDefaults("", YAMLMapper.shared().readTree(CHART.resolve("values.yaml")), values);
         JsonNode schema = new ObjectMapper().readTree(Files.readString(CHART.resolve("values.schema.json")));
         readTypes("", schema, schema.path("definitions"), values);
         values.check();
@@ -84,21 +82,13 @@ class DeployContractTest {
                 "rules.txt",
                 "The rules for Prometheus no longer have the %s.",
                 "Silences, routes and queries name it.");
-        for (JsonNode group : new YAMLMapper().readTree(Files.readString(RULES)).path("groups")) {
-            for (JsonNode rule : group.path("rules")) {
-                Stream.of("alert", "record")
-                        .filter(rule::has)
-                        .forEach(
-                                kind -> rules.offer(kind + " " + rule.path(kind).asString()));
-            }
-        }
-        for (Path file : List.of(RULES, Rules.PORTABLE, Rules.WORKLOADS, Rules.PLAIN)) {
+        Rules.all(Rules.RECORDINGS)
+                .forEach(rule -> rules.offer("record " + rule.path("record").asString()));
+        for (Path file : List.of(Rules.WORKLOADS, Rules.PLAIN)) {
             for (JsonNode rule : Rules.all(file)) {
                 String alert = "alert " + rule.path("alert").asString("") + " of " + file.getFileName();
-                if (rule.has("alert")) {
-                    rules.offer(alert);
-                    labels(rule).forEach(label -> rules.offer("label " + label + " in the " + alert));
-                }
+                rules.offer(alert);
+                labels(rule).forEach(label -> rules.offer("label " + label + " in the " + alert));
             }
         }
         rules.check();

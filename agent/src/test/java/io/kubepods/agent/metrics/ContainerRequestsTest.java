@@ -72,7 +72,7 @@ class ContainerRequestsTest extends PodsFileScenario {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"alerts", "essential", "verdicts"})
+    @ValueSource(strings = {"essential", "verdicts"})
     void theSmallerProfilesHaveNone(String profile) throws IOException {
         assertEquals(List.of(), requests(metrics(profile)));
     }

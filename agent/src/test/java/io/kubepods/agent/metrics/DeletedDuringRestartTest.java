@@ -48,12 +48,13 @@ class DeletedDuringRestartTest {
         node.setApiUp(true);
         node.pass(400);
 
-        List<String> labels = List.of("alert", "workload", "label_team", "container", "cause", "limit", "recommended");
+        List<String> labels = List.of("alert", "workload", "label_team", "container", "cause", "limit");
         assertEquals(
-                List.of(List.of("oom", "build", "tools", "main", "container_limit", "256Mi", "512Mi")),
+                List.of(List.of("oom", "build", "tools", "main", "container_limit", "256Mi")),
                 node.spans().stream()
                         .map(span -> labels.stream().map(span.labels()::get).toList())
                         .toList());
+        assertEquals("512Mi", node.spans().get(0).firstToSet());
         assertEquals(
                 List.of("build container_limit 1.0"),
                 Exposition.of(node.scrapeNow(), "kubepods_ooms_total").stream()

@@ -26,7 +26,7 @@ class KernelFamiliesTest {
 
     @Test
     void eachFamilyHasASeriesOnSomeFixtureNode() throws IOException {
-        Set<String> missing = Stream.of(ContainerFamilies.all(true), PodFamilies.ALL, SliceFamilies.ALL)
+        Set<String> missing = Stream.of(ContainerFamilies.all(), PodFamilies.ALL, SliceFamilies.ALL)
                 .flatMap(List::stream)
                 .map(Family::name)
                 .filter(NOT_IN_FIXTURES.asMatchPredicate().negate())

@@ -82,25 +82,17 @@ class ProfilesTest {
         Rules.all().forEach(rule -> queries.add(rule.get("expr")));
         String all = queries.stream().map(JsonNode::asString).toList().toString();
         assertEquals(Set.of(), missing("lean", all));
-        assertTrue(missing("alerts", all)
-                .containsAll(List.of("jvm_memory_used_bytes", "kubepods_container_memory_stat_bytes[anon]")));
+        assertTrue(missing("essential", all)
+                .containsAll(List.of("jvm_memory_used_bytes", "kubepods_container_memory_stat_bytes")));
     }
 
     @Test
-    void alertsHasWhatAlertsAndTheirRecordsSelect() throws IOException {
-        StringBuilder queries = new StringBuilder();
-        List<JsonNode> rest = Rules.all();
-        for (int before = 0; before != rest.size(); ) {
-            before = rest.size();
-            List<JsonNode> needed = rest.stream()
-                    .filter(rule -> rule.has("alert")
-                            || queries.indexOf(rule.get("record").asString()) >= 0)
-                    .toList();
-            needed.forEach(rule -> queries.append(rule.get("expr").asString()).append('\n'));
-            rest.removeAll(needed);
-        }
-        // Without the histogram, the alert takes cpu_throttle_ticks_total.
-        assertEquals(Set.of("kubepods_container_cpu_throttle_tick_ratio"), missing("alerts", queries.toString()));
+    void smallProfilesHaveWhatTheAlertsSelect() throws IOException {
+        String byWorkload =
+                Rules.all(Rules.WORKLOADS).toString().replace("\\\"", "\"").replaceAll("labels.cause \"\\w+\"", "");
+        assertEquals(Set.of(), missing("essential", byWorkload + Files.readString(Rules.PLAIN)));
+        // KubepodsLabelsOverridden also selects kubepods_alert.
+        assertEquals(Set.of("kubepods_pod_info"), missing("verdicts", byWorkload));
     }
 
     @ParameterizedTest
@@ -181,15 +173,13 @@ class ProfilesTest {
     void skippedFilesChangeNoValueAndNoReport(Path node) throws IOException {
         NodeSampler readsAll = open(node);
         List<Sample> full = both(readsAll, settings("full"));
-        for (String profile : List.of("lean", "alerts", "essential")) {
+        for (String profile : List.of("lean", "essential")) {
             NodeSampler sampler = open(node);
             List<Sample> served = both(sampler, settings(profile));
             assertEquals(both(readsAll, settings(profile)), served);
             assertEquals(
                     List.of(),
-                    served.stream()
-                            .filter(each -> !full.contains(each) && !each.name().endsWith("_ticks_total"))
-                            .toList());
+                    served.stream().filter(each -> !full.contains(each)).toList());
             assertEquals(
                     Diagnosed.reports(readsAll).node(),
                     Diagnosed.reports(sampler).node());
@@ -204,10 +194,8 @@ class ProfilesTest {
     void eachIncludedFamilyIsComplete() throws IOException {
         Path node = Fixtures.node("kubeadm");
         List<Sample> full = both(open(node), settings("full"));
-        for (String name : AllFamilies.names()
-                .filter(each -> !each.endsWith("_ticks_total"))
-                .toList()) {
-            MetricSettings settings = settings("alerts", name);
+        for (String name : AllFamilies.names().toList()) {
+            MetricSettings settings = settings("essential", name);
             List<Sample> served =
                     name.startsWith("kubepods_") ? metrics(open(node), settings) : cadvisor(open(node), settings);
             assertEquals(Exposition.of(full, name), Exposition.of(served, name), name);
@@ -219,19 +207,19 @@ class ProfilesTest {
     @Test
     void doesNotReadFilesThatNothingNeeds() throws IOException {
         NodeSampler full = open(Fixtures.node("kubeadm"));
-        NodeSampler alerts = open(Fixtures.node("kubeadm"));
+        NodeSampler essential = open(Fixtures.node("kubeadm"));
         for (int second = 0; second < 30; second++) {
             now += 1_000_000_000L;
             full.tick();
-            alerts.tick();
+            essential.tick();
         }
         both(full, settings("full"));
-        both(alerts, settings("alerts"));
+        both(essential, settings("essential"));
         for (CgroupFile file :
                 List.of(CgroupFile.CPU_PRESSURE, CgroupFile.IO_PRESSURE, CgroupFile.IO_STAT, CgroupFile.MEMORY_PEAK)) {
-            assertTrue(reads(alerts, file) < reads(full, file), file.fileName());
+            assertTrue(reads(essential, file) < reads(full, file), file.fileName());
         }
-        assertEquals(0, reads(alerts, CgroupFile.MEMORY_SWAP_EVENTS));
+        assertEquals(0, reads(essential, CgroupFile.MEMORY_SWAP_EVENTS));
         assertNotEquals(0, reads(full, CgroupFile.MEMORY_SWAP_EVENTS));
     }
 
@@ -266,7 +254,7 @@ class ProfilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"lean, 1", "alerts, 0"})
+    @CsvSource({"lean, 1", "essential, 0"})
     void cappedContainersAreAbsentIfNoProcessesAreRead(String profile, int series) throws IOException {
         try (AgentMetrics metrics =
                 new AgentMetrics(open(Fixtures.node("kubeadm")), "1", "", List.of(), Profile.of(profile, List.of()))) {
@@ -278,7 +266,16 @@ class ProfilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "kubepods_pod_cpu_usage_seconds", "kubepods_pod_.*", "kubepods_pod_udp_*", "(", "Lean"})
+    @ValueSource(
+            strings = {
+                "",
+                "kubepods_pod_cpu_usage_seconds",
+                "kubepods_pod_.*",
+                "kubepods_pod_udp_*",
+                "(",
+                "Lean",
+                "alerts"
+            })
     void refusesUnknownNames(String name) {
         assertThrows(IllegalArgumentException.class, () -> Profile.of("lean", List.of(name)));
         assertThrows(IllegalArgumentException.class, () -> Profile.of(name, List.of()));
@@ -288,7 +285,7 @@ class ProfilesTest {
     @Tag("stress")
     void seriesOf110Pods(@TempDir Path directory) throws IOException {
         try (BenchmarkNode node = BenchmarkNode.ofTwoContainers(directory.resolve("node"), 110)) {
-            Count troubled = count(node, "with OOM kills, reclaim and drift in every pod");
+            count(node, "with OOM kills, reclaim and drift in every pod");
             node.removeMemoryTroubleAndDrift();
             Count usual = count(node, "without them");
             int killCounters = 2 * 110;
@@ -296,14 +293,11 @@ class ProfilesTest {
             assertTrue(usual.essential < 12 * 220, usual::toString);
             assertEquals(1, byManual("full") / (usual.full - alerts), 0.05);
             assertEquals(1, byManual("lean") / (usual.lean - alerts), 0.05);
-            assertEquals(1, byManual("alerts") / (usual.alerts - alerts), 0.05);
             assertEquals(1, byManual("essential") / (usual.essential - alerts), 0.05);
             int delays = 110;
             int zerosOfOoms = 110;
             int peaksRequestsAndPressure = 4 * 220;
             int shares = 110;
-            int sharesWithDrift = 220; // the kernel then has a memory limit for both containers
-            assertTrue(troubled.alerts <= 4_600 + delays + alerts + zerosOfOoms + sharesWithDrift, troubled::toString);
             assertTrue(
                     usual.lean
                             <= 9_000 + killCounters + delays + alerts + zerosOfOoms + peaksRequestsAndPressure + shares,
@@ -336,7 +330,7 @@ class ProfilesTest {
         }
     }
 
-    private record Count(int full, int fullCadvisor, int lean, int leanCadvisor, int alerts, int essential) {}
+    private record Count(int full, int fullCadvisor, int lean, int leanCadvisor, int essential) {}
 
     /** Counts after twelve minutes, when there are recommendations. */
     private Count count(BenchmarkNode node, String title) throws IOException {
@@ -352,7 +346,6 @@ class ProfilesTest {
                 cadvisor(sampler, settings("full")).size(),
                 count(sampler, "lean"),
                 cadvisor(sampler, settings("lean")).size(),
-                count(sampler, "alerts"),
                 count(sampler, "essential"));
         assertEquals(
                 220,

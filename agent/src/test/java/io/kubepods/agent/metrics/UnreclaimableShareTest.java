@@ -57,7 +57,7 @@ class UnreclaimableShareTest {
 
     @Test
     void everyProfileWithTheWorkingSetHasIt() {
-        for (String name : List.of("full", "lean", "alerts", "essential", "verdicts")) {
+        for (String name : List.of("full", "lean", "essential", "verdicts")) {
             Profile profile = Profile.of(name, List.of());
             assertEquals(profile.has("kubepods_container_memory_working_set_bytes"), profile.has(METRIC), name);
         }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.Seed;
-import io.kubepods.agent.Agent;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
 import io.kubepods.agent.metrics.CadvisorMetrics;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -186,13 +186,16 @@ class HostileLabelsTest {
                         .collect(Collectors.joining(
                                 ",", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [", "]}")));
         Config config = Fixtures.config(directory);
-        try (Sources node = Agent.open(config)) {
+        AtomicLong clock = new AtomicLong();
+        try (Sources node = new Sources(config, clock::get)) {
             node.tick();
             oom(onDisk);
-            for (int i = 0; i < 5; i++) {
-                node.tick();
-            }
             NodeMetrics metrics = new NodeMetrics(Diagnosed.of(node.sampler()));
+            for (int i = 0; i < 10; i++) { // until the counter shows the kill
+                clock.addAndGet(10_000_000_000L);
+                node.tick();
+                written(Format.TEXT, metrics);
+            }
             assertTold(unescaped(Exposition.parse(new String(written(Format.TEXT, metrics), UTF_8))), "text");
             OpenMetrics open = OpenMetrics.parse(new String(written(Format.OPEN_METRICS, metrics), UTF_8));
             assertTold(unescaped(open.samples()), "OpenMetrics");

@@ -255,7 +255,10 @@ final class SimulatedDay implements AutoCloseable {
         List<Sample> samples = scrape();
         double allKills = ServedCounters.sum(samples, "kubepods_slice_oom_kills_total", "slice", "kubepods");
         check(allKills == node.kills, allKills + " kills, and not " + node.kills);
-        double ooms = ServedCounters.sum(samples, "kubepods_slice_oom_incidents_total", "slice", "kubepods");
+        long ooms = agent.sampler().oomTotals().slices().stream()
+                .filter(slice -> slice.label().equals("kubepods"))
+                .mapToLong(slice -> slice.counts().incidents())
+                .sum();
         check(ooms == node.incidents, ooms + " OOMs, and not " + node.incidents);
         for (DayNode.Pod pod : node.pods) {
             double kills = ServedCounters.sum(samples, "kubepods_container_oom_kills_total", "pod", pod.name)

@@ -12,6 +12,7 @@ import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
@@ -55,8 +56,12 @@ public final class AlertNode implements AutoCloseable {
     private String allocatable = "";
     private int ids;
 
-    /** A series of kubepods_alert without a gap, apart from failed scrapes. */
-    public record Span(Map<String, String> labels, int from, int to, double lastValue) {
+    /**
+     * A series of kubepods_alert without a gap, apart from failed scrapes.
+     *
+     * @param firstToSet the value to set in its first scrape
+     */
+    public record Span(Map<String, String> labels, int from, int to, double lastValue, String firstToSet) {
         public String alert() {
             return labels.getOrDefault("alert", "");
         }
@@ -251,6 +256,19 @@ public final class AlertNode implements AutoCloseable {
         }
     }
 
+    /** Returns the value that a scrape recommends for an alert, as in a spec; "" if there is none. */
+    public static String toSet(List<Sample> scrape, Sample alert) {
+        return scrape.stream()
+                .filter(each -> each.name().startsWith("kubepods_alert_recommended_")
+                        && each.labels().equals(alert.labels()))
+                .filter(each -> Double.isFinite(each.value()))
+                .map(each -> each.name().endsWith("_bytes")
+                        ? QuantityText.bytes((long) each.value())
+                        : QuantityText.milliCpu(Math.round(1_000 * each.value())))
+                .findAny()
+                .orElse("");
+    }
+
     public List<Span> spans() {
         List<Span> spans = new ArrayList<>();
         Map<Map<String, String>, Integer> open = new HashMap<>();
@@ -263,9 +281,11 @@ public final class AlertNode implements AutoCloseable {
             for (Sample sample : Exposition.of(scrapes.get(scrape), "kubepods_alert")) {
                 int index = open.getOrDefault(sample.labels(), spans.size());
                 if (index == spans.size()) {
-                    spans.add(new Span(sample.labels(), time, time, sample.value()));
+                    spans.add(
+                            new Span(sample.labels(), time, time, sample.value(), toSet(scrapes.get(scrape), sample)));
                 }
-                spans.set(index, new Span(sample.labels(), spans.get(index).from, time, sample.value()));
+                Span first = spans.get(index);
+                spans.set(index, new Span(sample.labels(), first.from, time, sample.value(), first.firstToSet));
                 next.put(sample.labels(), index);
             }
             open = next;

@@ -5,23 +5,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The recording rules and alerts for Prometheus. */
 public final class Rules {
-    public static final Path FILE = Repository.path("deploy/rules/kubepods-exporter.rules.yaml");
-    public static final Path PORTABLE = FILE.resolveSibling("portable.rules.yaml");
-
-    public static final Path WORKLOADS = FILE.resolveSibling("workloads.rules.yaml");
-
-    public static final Path PLAIN = FILE.resolveSibling("plain.rules.yaml");
+    public static final Path RECORDINGS = Repository.path("deploy/rules/kubepods-exporter.rules.yaml");
+    public static final Path WORKLOADS = RECORDINGS.resolveSibling("workloads.rules.yaml");
+    public static final Path PLAIN = RECORDINGS.resolveSibling("plain.rules.yaml");
+    public static final List<Path> FILES = List.of(RECORDINGS, WORKLOADS, PLAIN);
 
     private Rules() {}
 
@@ -33,54 +26,33 @@ public final class Rules {
                 .replaceAll("<<\\w+>>", "");
     }
 
-    /** The file's text for tests that cannot wait: all groups run at Prometheus' own interval, and subqueries take each second. */
+    /** The recording rules for tests that cannot wait: all groups run at Prometheus' own interval, and subqueries take each second. */
     public static String withoutIntervals() throws IOException {
-        return Files.readString(FILE).replaceAll("(?m)^  interval: .*\n", "").replace("[1h:10m]", "[1m:1s]");
+        return Files.readString(RECORDINGS)
+                .replaceAll("(?m)^  interval: .*\n", "")
+                .replace("[1h:10m]", "[1m:1s]");
     }
 
-    /** As {@link #withoutIntervals}, and alerts fire at once. */
+    /** The alerts by workload, changed so that each fires at once. */
     public static String withoutWaiting() throws IOException {
-        return withoutIntervals().replaceAll("(?m)^ +for: .*\n", "");
+        return Files.readString(WORKLOADS).replaceAll("(?m)^ +for: .*\n", "");
     }
 
-    /** The alert's condition with the expressions of the recorded series in their place, for times at which no rules ran. */
-    public static String expanded(String alert) throws IOException {
-        List<JsonNode> rules = all();
-        String expression = condition(alert);
-        Collections.reverse(rules); // a rule reads only earlier ones
-        for (JsonNode rule : rules) {
-            if (rule.has("record") && !rule.get("record").asString().contains(":kubepods_alert:")) {
-                String inner = "(" + rule.get("expr").asString() + ")";
-                expression = Pattern.compile(rule.get("record").asString() + "(?:\\{(\\w+)=~\"(.*?)\"})?")
-                        .matcher(expression)
-                        .replaceAll(use -> Matcher.quoteReplacement(
-                                use.group(1) == null ? inner : only(inner, use.group(1), use.group(2))));
-            }
-        }
-        return expression;
-    }
-
-    /** The expression that decides whether the alert fires. For an alert about a pod, it is in a recording rule. */
-    public static String condition(String alert) throws IOException {
-        return all().stream()
-                .filter(rule -> rule.at(rule.has("alert") ? "/alert" : "/labels/alertname")
-                        .asString("")
-                        .equals(alert))
+    /** The rule of an alert by workload. */
+    public static JsonNode alert(String name) throws IOException {
+        return all(WORKLOADS).stream()
+                .filter(rule -> rule.path("alert").asString().equals(name))
                 .findFirst()
-                .orElseThrow()
-                .get("expr")
-                .asString();
+                .orElseThrow();
     }
 
-    /** A matcher cannot follow an expression. */
-    private static String only(String expression, String label, String alternatives) {
-        return Stream.of(alternatives.split("\\|", -1))
-                .map(value -> "label_replace(vector(1), \"%s\", \"%s\", \"\", \"\")".formatted(label, value))
-                .collect(Collectors.joining(" or ", "(" + expression + " and on (" + label + ") (", "))"));
-    }
-
+    /** The rules of all files. */
     public static List<JsonNode> all() throws IOException {
-        return all(FILE);
+        List<JsonNode> rules = new ArrayList<>();
+        for (Path file : FILES) {
+            rules.addAll(all(file));
+        }
+        return rules;
     }
 
     public static List<JsonNode> all(Path file) throws IOException {

@@ -84,7 +84,7 @@ public final class ServedCounters {
 
     /** Scrapes kubepods_container_problem with the smallest profile. */
     public static List<Exposition.Sample> problems(NodeSampler sampler) throws IOException {
-        MetricSettings settings = new MetricSettings(Map.of(), Profile.of("alerts", List.of()), Set.of());
+        MetricSettings settings = new MetricSettings(Map.of(), Profile.of("essential", List.of()), Set.of());
         return Exposition.of(
                 read(new NodeMetrics(Diagnosed.of(sampler), settings), Format.TEXT), "kubepods_container_problem");
     }

@@ -12,35 +12,18 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The series that tell alerts who owns a pod, and what the owner accepts. */
+/** The series that tell who owns a pod. */
 class OwnerSeriesTest extends EndsNode {
     @Test
-    void onlyKnownProblemsAreAcceptedAndOnlyWhileTheAnnotationLasts() throws IOException {
+    void aPodWithoutACgroupKeepsItsWorkload() throws IOException {
         NodeMetrics metrics = new NodeMetrics(Diagnosed.of(sampler));
-        show(
-                "annotations: {kubepods-exporter/accept: 'throttled, pod_throttled, typo'}",
-                "",
-                mains(running("main", 1)));
-        assertEquals(
-                List.of("cpu_contention", "pod_throttled", "throttled", "throttled_in_bursts"),
-                values(metrics, "accepted", "problem"));
-
-        show("", "", mains(running("main", 1)));
-        assertEquals(List.of(), values(metrics, "accepted", "problem"));
-    }
-
-    @Test
-    void aPodWithoutACgroupKeepsItsWorkloadAndWhatItAccepts() throws IOException {
-        NodeMetrics metrics = new NodeMetrics(Diagnosed.of(sampler));
-        String metadata =
-                "annotations: {kubepods-exporter/accept: evicted}, ownerReferences: [{kind: StatefulSet, name: db, controller: true}]";
+        String metadata = "ownerReferences: [{kind: StatefulSet, name: db, controller: true}]";
         end(metadata, "", EVICTED + ", " + exit(1, 137, "Error"));
         assertEquals(List.of(), values(metrics, "terminated_info", "workload"));
 
         node.remove(podPath(1));
         ticks(2);
         assertEquals(List.of("db"), values(metrics, "terminated_info", "workload"));
-        assertEquals(List.of("evicted"), values(metrics, "accepted", "problem"));
     }
 
     private static List<String> values(NodeMetrics metrics, String family, String label) throws IOException {

@@ -1,7 +1,7 @@
 package io.kubepods.alert;
 
 /**
- * Today's value for the setting of an alert. The label {@code recommended} keeps the value from when the alert opened. The components are stored in
+ * Today's value for the setting of an alert. {@link AlertLabels#recommended} keeps the value from when the alert opened. The components are stored in
  * the state file.
  *
  * @param text as in a spec; "" if there is none

@@ -63,11 +63,6 @@ public final class Acceptance {
                 .build();
     }
 
-    /** Returns the ids of all the agent's problems that these ids accept. */
-    public static Stream<String> expand(Collection<String> accepted) {
-        return Catalogue.CHECKS.stream().map(check -> check.kind().id()).filter(id -> isAccepted(id, accepted));
-    }
-
     public static boolean includesEnd(Collection<String> accepted) {
         return Catalogue.CHECKS.stream()
                 .map(Catalogue::kind)
@@ -88,7 +83,8 @@ public final class Acceptance {
     public static List<String> unknown(Collection<String> accepted) {
         return accepted.stream()
                 .filter(name -> !OF_PLUGIN.contains(meaning(name)))
-                .filter(name -> expand(List.of(name)).findAny().isEmpty())
+                .filter(name -> Catalogue.CHECKS.stream()
+                        .noneMatch(check -> isAccepted(check.kind().id(), List.of(name))))
                 .toList();
     }
 
@@ -111,11 +107,7 @@ public final class Acceptance {
                         Catalogue.CHECKS.stream().map(check -> check.kind().id()), OF_PLUGIN.stream())
                 .toList();
         Map<String, String> all = new HashMap<>();
-        for (String id : ids) {
-            // As in OOMKilled, and in the names of classic alerts such as KubepodsPodThrottled.
-            all.put(id.replace("_", ""), id);
-            all.put(RULE_PREFIX + id.replace("_", ""), id);
-        }
+        ids.forEach(id -> all.put(id.replace("_", ""), id)); // as in OOMKilled
         for (Alert alert : Alert.values()) {
             String rule = alert.ruleName().toLowerCase(Locale.ROOT);
             Stream.of(rule, rule.substring(RULE_PREFIX.length()), alert.label()).forEach(name -> all.put(name, rule));

@@ -19,12 +19,17 @@ import io.kubepods.model.kubelet.Owner;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The alerts about pods and crowded nodes with their words, either by workload or by pod. */
+/** The alerts about pods and crowded nodes with their words. Each fires once for a workload. */
 final class AlertTable {
     private static final String OF_LIMIT = "{{ with $labels.limit }} of {{ . }}{{ end }}";
     private static final String PROBLEM_PAGE = "core/PROBLEMS.md#";
-    private static final Set<Alert> WITH_CHECKLIST =
-            Set.of(Alert.OOM, Alert.OOM_LOOP, Alert.THROTTLED, Alert.RESTARTS_WHILE_THROTTLED, Alert.CPU_CONTENTION);
+    private static final Set<Alert> WITH_CHECKLIST = Set.of(
+            Alert.OOM,
+            Alert.OOM_LOOP,
+            Alert.THROTTLED,
+            Alert.POD_DOWN,
+            Alert.RESTARTS_WHILE_THROTTLED,
+            Alert.CPU_CONTENTION);
     private static final String WHICH_LIMIT = "{{ if " + FixTemplate.IS_OF_POD + " }}the pod's{{ else }}a{{ end }}";
     private static final String IF_BATCH_PODS = "{{ if eq $labels.workload \"" + Owner.ANY_BATCH_POD + "\" }}";
     private static final String HOLD = ChartMark.HOLD.toString();
@@ -40,62 +45,34 @@ final class AlertTable {
     private static final String WORKLOAD_ARGUMENT =
             "{{ print $labels.workload_kind \"/\" $labels.workload | reReplaceAll \"^Service/|[^A-Za-z0-9_./-]\" \"\" }}";
 
-    private final boolean byWorkload;
-    private final FixTemplate fix;
-    private final String owner;
-    private final String subject;
-    private final String explain;
-    private final String explainEnded;
+    private static final String OWNER = IF_BATCH_PODS
+            + "batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}";
+    private static final String SUBJECT = "{{ with $labels.container }}Container {{ . }} of {{ end }}" + OWNER;
+    private static final String OR_EXPLAIN_WORKLOAD =
+            "{{ else }}explain " + WORKLOAD_ARGUMENT + "{{ end }} -n {{ $labels.namespace }}";
+    private static final String EXPLAIN = "Run: kubectl kubepods " + IF_BATCH_PODS + "explain" + OR_EXPLAIN_WORKLOAD;
+    private static final String EXPLAIN_ENDED =
+            "Run: kubectl kubepods " + IF_BATCH_PODS + "incidents" + OR_EXPLAIN_WORKLOAD + " --since 1d";
 
-    AlertTable(boolean byWorkload) {
-        this.byWorkload = byWorkload;
-        fix = new FixTemplate(byWorkload);
-        if (byWorkload) {
-            owner = IF_BATCH_PODS
-                    + "batch work in {{ $labels.namespace }}{{ else }}{{ $labels.workload_kind }} {{ $labels.namespace }}/{{ $labels.workload }}{{ end }}";
-            subject = "{{ with $labels.container }}Container {{ . }} of {{ end }}" + owner;
-            String ofWorkload = "{{ else }}explain " + WORKLOAD_ARGUMENT + "{{ end }} -n {{ $labels.namespace }}";
-            explain = "Run: kubectl kubepods " + IF_BATCH_PODS + "explain" + ofWorkload;
-            explainEnded = "Run: kubectl kubepods " + IF_BATCH_PODS + "incidents" + ofWorkload + " --since 1d";
-        } else {
-            owner = "{{ $labels.namespace }}/{{ $labels.pod }}";
-            subject = "{{ with $labels.container }}Container {{ . }} of{{ else }}Pod{{ end }} " + owner;
-            explain = "Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}";
-            explainEnded = explain;
-        }
-    }
+    private AlertTable() {}
 
-    Stream<Rule> main() {
-        return Stream.of(
-                        ofKills(),
-                        ofNodeVictims(),
-                        ofOtherTerminations(),
-                        ofLimits(),
-                        NodeAlerts.ofNodes(byWorkload),
-                        NodeAlerts.ofAgents())
+    static Stream<Rule> main() {
+        return Stream.of(ofKills(), ofOtherTerminations(), ofLimits(), NodeAlerts.ofNodes(), NodeAlerts.ofAgents())
                 .flatMap(rules -> rules);
     }
 
     /** Links to the alert's checklist if it has one, and otherwise to its problem. */
-    private Rule ofPod(Alert alert, String queryByWorkload) {
-        Rule rule = new Rule(alert.ruleName(), byWorkload ? queryByWorkload : series(is(alert) + OF_POD, SHORT))
-                .dashboard((byWorkload ? DashboardLinks.WORKLOAD : DashboardLinks.POD) + DashboardLinks.TIME_RANGE);
-        boolean joinsProblems = byWorkload && alert == Alert.POD_DOWN;
-        return WITH_CHECKLIST.contains(alert) || joinsProblems
-                ? rule
-                : rule.runbook(PROBLEM_PAGE + "{{ $labels.problem }}");
+    private static Rule ofPod(Alert alert, String query) {
+        Rule rule = new Rule(alert.ruleName(), query).dashboard(DashboardLinks.WORKLOAD + DashboardLinks.TIME_RANGE);
+        return WITH_CHECKLIST.contains(alert) ? rule : rule.runbook(PROBLEM_PAGE + "{{ $labels.problem }}");
     }
 
     private static String wanted(Alert alert) {
         return is(alert) + NOT_MUTED + OF_POD;
     }
 
-    private Rule withoutValue(Alert alert) {
-        return ofPod(alert, join("max", series(wanted(alert), HOLD), "setting"));
-    }
-
     /** @param dropped the labels in which replicas may differ, besides the usual ones */
-    private Rule withValue(Alert alert, Resource resource, String... dropped) {
+    private static Rule withValue(Alert alert, Resource resource, String... dropped) {
         String values = toSetOrZero(resource, wanted(alert), HOLD);
         return ofPod(alert, resource == CPU ? join("max", values, dropped) : highest(values, dropped));
     }
@@ -115,204 +92,174 @@ final class AlertTable {
     }
 
     /** Batch pods without an owner have no workload to name, and may be deleted when the message is read. */
-    private String oneBatchPod(String alerts) {
+    private static String oneBatchPod(String alerts) {
         String name = lookUp("topk(1, %s)", "kubepods_alert{" + alerts + ", ", "One of the pods is {{ .Labels.pod }}.");
-        return byWorkload ? "{{- if eq $labels.workload \"" + Owner.ANY_BATCH_POD + "\" }}" + name + "{{ end }}" : "";
+        return "{{- if eq $labels.workload \"" + Owner.ANY_BATCH_POD + "\" }}" + name + "{{ end }}";
     }
 
-    private String memoryAtKill() {
+    private static String memoryAtKill() {
         String growth = "{{- if $labels.leak }} Its memory was still growing.{{ end }}";
         String words = """
                 {{ if eq .Labels.part "shmem" }}Tmpfs or shared memory held {{ .Value | humanize1024 }}B\
                 {{ else }}{{ with .Labels.processes }}At least {{ . }} other{{ else }}Other{{ end }} processes held most of the memory{{ end }}.""";
-        return byWorkload ? growth + "\n" + lookUp("topk(1, %s)", "kubepods_alert_memory_part_bytes{", words) : growth;
+        return growth + "\n" + lookUp("topk(1, %s)", "kubepods_alert_memory_part_bytes{", words);
     }
 
     /** Only a pod above its request has this series. The workload may have an alert about a disk at the same time. */
-    private String memoryAtEviction() {
+    private static String memoryAtEviction() {
         String amounts = lookUp(
                 "topk(1, %s)",
                 "kubepods_alert_evicted_working_set_bytes{",
                 "Pod {{ .Labels.pod }} requested {{ .Labels.pod_request }}, but used {{ .Value | humanize1024 }}. Raise its requests.memory.");
-        return byWorkload ? "{{- if eq $labels.resource \"memory\" }}" + amounts + "{{ end }}" : "";
+        return "{{- if eq $labels.resource \"memory\" }}" + amounts + "{{ end }}";
     }
 
-    private Stream<Rule> ofKills() {
+    private static Stream<Rule> ofKills() {
         String unless = "\nunless on (cluster, namespace, workload_kind, workload, container, limit) ";
         String endedLoops = series(is(Alert.OOM_LOOP) + NOT_MUTED, HOLD) + unless + series(KILLS, SHORT);
         String kills = highest(toSetOrZero(MEMORY, KILLS + OF_POD, HOLD), "alert");
-        Rule anyKill =
-                ofPod(Alert.OOM, kills + unless + "(\n" + endedLoops.indent(2).stripTrailing() + ")");
-        if (byWorkload) {
-            anyKill.label("alert", Alert.OOM.label())
-                    .comment(
-                            "It also selects loops, even muted ones, because the loop of a Job gets no other alert.",
-                            "The part after unless ends it together with a loop. Alertmanager holds this warning back during a loop, and would send it after the cure.");
-        }
+        Rule anyKill = ofPod(
+                        Alert.OOM, kills + unless + "(\n" + endedLoops.indent(2).stripTrailing() + ")")
+                .label("alert", Alert.OOM.label())
+                .comment(
+                        "It also selects loops, even muted ones, because the loop of a Job gets no other alert.",
+                        "The part after unless ends it together with a loop. Alertmanager holds this warning back during a loop, and would send it after the cure.");
         String atLimit = WHICH_LIMIT + " memory limit" + OF_LIMIT + " ({{ $labels.cause }}).";
         return Stream.of(
-                anyKill.summary(subject + "{{ if eq $labels.problem \"killed\" }} probably{{ end }} ran out of memory.")
+                anyKill.summary(SUBJECT + "{{ if eq $labels.problem \"killed\" }} probably{{ end }} ran out of memory.")
                         .description(
                                 "{{ if eq $labels.cause \"unknown\" }}The agent does not know which limit was hit.",
                                 "{{- else }}The kernel killed a process at " + atLimit + "{{ end }}",
                                 oneBatchPod(KILLS),
                                 memoryAtKill(),
-                                fix.memoryAfterKill(),
-                                explainEnded),
+                                FixTemplate.memoryAfterKill(),
+                                EXPLAIN_ENDED),
                 ofPod(Alert.OOM_LOOP, highest(toSetOrZero(MEMORY, wanted(Alert.OOM_LOOP), SHORT)))
                         .severity("critical")
-                        .summary(subject + " keeps running out of memory.")
+                        .summary(SUBJECT + " keeps running out of memory.")
                         .description(
-                                "It was killed " + (byWorkload ? "at least three" : "{{ $value }}") + " times at "
-                                        + atLimit,
+                                "It was killed at least three times at " + atLimit,
                                 memoryAtKill(),
-                                fix.memoryAfterKill(),
-                                explainEnded));
+                                FixTemplate.memoryAfterKill(),
+                                EXPLAIN_ENDED));
     }
 
-    /** The agent mutes each of these series, so the alerts by workload need no rule for them. */
-    private Stream<Rule> ofNodeVictims() {
-        if (byWorkload) {
-            return Stream.empty();
-        }
-        return Stream.of(withoutValue(Alert.NODE_OOM_VICTIM)
-                .summary(subject + " was OOM-killed because its node was short of memory.")
-                .description(
-                        "It was within its own limits ({{ $labels.cause }}), so a higher limit does not help. Raise requests.memory to what the pods use.",
-                        explain));
-    }
-
-    private Stream<Rule> ofOtherTerminations() {
+    private static Stream<Rule> ofOtherTerminations() {
         String down =
                 toSet(CPU, wanted(Alert.POD_DOWN), HOLD) + "\nor " + toSetOrZero(MEMORY, wanted(Alert.POD_DOWN), HOLD);
         return Stream.of(
-                withoutValue(Alert.EVICTED)
-                        .summary((byWorkload
-                                        ? "A kubelet has evicted a pod of "
-                                        : "The kubelet of " + NODE + " has evicted ")
-                                + owner + ".")
+                ofPod(Alert.EVICTED, join("max", series(wanted(Alert.EVICTED), HOLD), "setting"))
+                        .summary("A kubelet has evicted a pod of " + OWNER + ".")
                         .description(
                                 "{{ if eq $labels.resource \"ephemeral-storage\" }}It exceeded a storage limit, or the node was short of disk space.",
                                 "{{- else if eq $labels.resource \"memory\" \"inodes\" \"pids\" }}The node was short of {{ $labels.resource }}.{{ end }}",
                                 NodeAlerts.CULPRIT,
                                 memoryAtEviction(),
                                 oneBatchPod(is(Alert.EVICTED)),
-                                explainEnded),
+                                EXPLAIN_ENDED),
                 ofPod(Alert.POD_DOWN, join("max", down, "problem"))
-                        .severity(byWorkload ? "warning" : "critical")
-                        .summary(subject + " is down, or keeps failing.")
+                        .summary(SUBJECT + " is down, or keeps failing.")
                         .description(
-                                "{{ with $labels.cause }}Its status showed {{ . }}. {{ end }}"
-                                        + (byWorkload
-                                                ? "At least one pod is affected."
-                                                : "The problem is {{ $labels.problem }}."),
+                                "{{ with $labels.cause }}Its status showed {{ . }}. {{ end }}At least one pod is affected.",
                                 "{{- if eq $labels.setting \"requests.cpu\" }} It waited for CPUs that other work used.",
                                 "{{- else if eq $labels.setting \"limits.cpu\" }} It was throttled.{{ end }}",
-                                fix.anyResource(),
-                                explainEnded),
+                                FixTemplate.anyResource(),
+                                EXPLAIN_ENDED),
                 withValue(Alert.RESTARTS_WHILE_THROTTLED, CPU)
-                        .summary(subject + " keeps restarting while it is throttled.")
+                        .summary(SUBJECT + " keeps restarting while it is throttled.")
                         .description(
-                                "It was terminated " + (byWorkload ? "at least twice" : "{{ $value }} times")
-                                        + " while " + WHICH_LIMIT + " CPU limit" + OF_LIMIT
+                                "It was terminated at least twice while " + WHICH_LIMIT + " CPU limit" + OF_LIMIT
                                         + " throttled it.",
-                                fix.cpuLimit(),
-                                explainEnded));
+                                FixTemplate.cpuLimit(),
+                                EXPLAIN_ENDED));
     }
 
-    /** By workload, the alert's value is the one to set, so the value of kubepods_alert needs a query. */
-    private String withValueOfSeries(String operator, Alert alert, String words) {
-        return byWorkload
-                ? lookUp(operator + "(%s)", "kubepods_alert{" + is(alert) + ", ", words.replace("$value", ".Value"))
-                : words;
+    /** The alert's value is the one to set, so the value of kubepods_alert needs a query. */
+    private static String withValueOfSeries(String operator, Alert alert, String words) {
+        return lookUp(operator + "(%s)", "kubepods_alert{" + is(alert) + ", ", words);
     }
 
-    private Stream<Rule> ofLimits() {
+    private static Stream<Rule> ofLimits() {
         String delay =
-                "{{ if gt $value 0.0 }}Each delay lasts up to about {{ printf \"%.2g\" $value }} s.{{ else }}It never catches up.{{ end }}";
+                "{{ if gt .Value 0.0 }}Each delay lasts up to about {{ printf \"%.2g\" .Value }} s.{{ else }}It never catches up.{{ end }}";
         return Stream.of(
                 withValue(Alert.THROTTLED, CPU, "problem")
-                        .summary("A CPU limit keeps delaying the work of " + owner + ".")
+                        .summary("A CPU limit keeps delaying the work of " + OWNER + ".")
                         .description(
                                 "Container {{ $labels.container }} waits for " + WHICH_LIMIT + " CPU limit" + OF_LIMIT
                                         + ".",
                                 withValueOfSeries("max", Alert.THROTTLED, delay),
-                                fix.cpuLimit(),
+                                FixTemplate.cpuLimit(),
                                 "If no client waits, the runbook says how to accept the delay.",
-                                explain),
+                                EXPLAIN),
                 withValue(Alert.CPU_CONTENTION, CPU)
-                        .summary(subject + " keeps waiting for the CPUs of " + (byWorkload ? "its node" : NODE) + ".")
+                        .summary(SUBJECT + " keeps waiting for the CPUs of its node.")
                         .description(
                                 "{{ if eq $labels.problem \"cpu_stolen\" }}The hypervisor takes them away.",
                                 "{{- else }}Other work uses them{{ with $labels.request }}, and the container's CPU request is {{ . }}{{ end }}. A higher limit alone does not help.{{ end }}",
-                                fix.cpuRequest(),
-                                explain),
+                                FixTemplate.cpuRequest(),
+                                EXPLAIN),
                 withValue(Alert.RECLAIMING, MEMORY)
-                        .summary(subject + " is slowed down by a memory limit.")
+                        .summary(SUBJECT + " is slowed down by a memory limit.")
                         .description(
                                 "It rereads its files or waits for memory at " + WHICH_LIMIT + " limit" + OF_LIMIT
                                         + ".",
-                                fix.memory(Raise.When.NOW),
-                                explain),
+                                FixTemplate.memory(Raise.When.NOW),
+                                EXPLAIN),
                 withValue(Alert.MEMORY_GROWS, MEMORY)
-                        .summary("The memory of container {{ $labels.container }} of " + owner + " grows steadily.")
+                        .summary("The memory of container {{ $labels.container }} of " + OWNER + " grows steadily.")
                         .description(
                                 "It has not levelled off.",
                                 withValueOfSeries(
                                         "min",
                                         Alert.MEMORY_GROWS,
-                                        "At this rate, the memory reaches a limit in {{ $value | humanizeDuration }}."),
-                                fix.memory(Raise.When.TO_GAIN_TIME),
-                                explain),
+                                        "At this rate, the memory reaches a limit in {{ .Value | humanizeDuration }}."),
+                                FixTemplate.memory(Raise.When.TO_GAIN_TIME),
+                                EXPLAIN),
                 withValue(Alert.MEMORY_NEAR_LIMIT, MEMORY)
-                        .summary(subject + " is close to a memory limit.")
+                        .summary(SUBJECT + " is close to a memory limit.")
                         .description(
                                 "Its working set stays near " + WHICH_LIMIT + " limit" + OF_LIMIT
                                         + ", and the kernel can free hardly any of it.",
-                                fix.memory(Raise.When.NOW),
-                                explain),
+                                FixTemplate.memory(Raise.When.NOW),
+                                EXPLAIN),
                 withValue(Alert.PROBLEM, MEMORY)
-                        .summary(subject + " has the problem {{ $labels.problem }}.")
-                        .description("The runbook says what that means.", fix.memory(Raise.When.NOW), explain));
+                        .summary(SUBJECT + " has the problem {{ $labels.problem }}.")
+                        .description("The runbook says what that means.", FixTemplate.memory(Raise.When.NOW), EXPLAIN));
     }
 
-    Stream<Rule> ofNeighbours() {
+    static Stream<Rule> ofNeighbours() {
         String cpuAdvice = """
                 {{- if eq $labels.cause "workload" }} {{ $labels.culprit }} uses far more CPU than it requests.
                 %s If it serves clients, read the runbook.
                 {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes uses much of the CPU time. Do not limit it, but find out why it is so busy.
                 {{- else if eq $labels.cause "system_service" }} This system service uses much of the CPU time. Unless pods depend on it, limit it.
-                {{- else if eq $labels.cause "low_requests" }} Some waiting pods request less CPU than they need. Raise their requests.cpu.
                 {{- else }} Add nodes, or run fewer pods.{{ end }}
-                """.formatted(fix.forCulprit(CPU));
+                """.formatted(FixTemplate.forCulprit(CPU));
         String memoryAdvice = """
                 {{- if eq $labels.cause "workload" }} {{ $labels.culprit }} holds far more memory than it requests.
                 %s
                 {{- else if eq $labels.cause "container_runtime" }} This part of Kubernetes holds much of the memory. Do not limit it, but raise the kubelet's kubeReserved.
                 {{- else if eq $labels.cause "system_service" }} This system service holds much of the memory. Limit it, or raise the kubelet's systemReserved.
                 {{- else }} The node is full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
-                """.formatted(fix.forCulprit(MEMORY));
+                """.formatted(FixTemplate.forCulprit(MEMORY));
         return Stream.of(
                 ofCrowdedNode(Alert.NODE_CPU_CONTENTION, "CPUs", CPU, cpuAdvice),
                 ofCrowdedNode(Alert.NODE_MEMORY_STALL, "memory", MEMORY, memoryAdvice));
     }
 
     /** A workload that crowds several nodes is one alert. Any other cause belongs to its node. */
-    private Rule ofCrowdedNode(Alert alert, String name, Resource resource, String advice) {
-        String query = series(is(alert) + HAS_OWN_NAMESPACE, SHORT);
-        String node = NODE;
-        String waiting = "{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}";
-        String command = "Run: kubectl kubepods explain node/" + NODE;
-        if (byWorkload) {
-            String matchers = is(alert) + NOT_MUTED + HAS_OWN_NAMESPACE;
-            String values = toSetOrZero(resource, matchers + ", workload!=\"\"", HOLD);
-            // The factor drops the label __type__ of Prometheus 3, which the left side lacks.
-            query = (resource == CPU ? join("min", values) : highest(values)) + "\nor 1 * "
-                    + series(matchers + ", workload=\"\"", HOLD);
-            waiting = "{{ if $labels.workload }}Other pods wait.{{ else }}" + waiting + "{{ end }}";
-            node = "{{ or $labels.node $labels.instance \"its nodes\" }}";
-            command = "{{ if $labels.workload }}" + explain + "\n{{- else }}" + command + "{{ end }}";
-        }
+    private static Rule ofCrowdedNode(Alert alert, String name, Resource resource, String advice) {
+        String matchers = is(alert) + NOT_MUTED + HAS_OWN_NAMESPACE;
+        String values = toSetOrZero(resource, matchers + ", workload!=\"\"", HOLD);
+        // The factor drops the label __type__ of Prometheus 3, which the left side lacks.
+        String query = (resource == CPU ? join("min", values) : highest(values)) + "\nor 1 * "
+                + series(matchers + ", workload=\"\"", HOLD);
+        String node = "{{ or $labels.node $labels.instance \"its nodes\" }}";
+        String waiting =
+                "{{ if $labels.workload }}Other pods wait.{{ else }}{{ if eq $value 1.0 }}One pod waits.{{ else }}{{ $value }} pods wait.{{ end }}{{ end }}";
+        String command = "{{ if $labels.workload }}" + EXPLAIN + "\n{{- else }}Run: kubectl kubepods explain node/"
+                + NODE + "{{ end }}";
         return new Rule(alert.ruleName(), query)
                 .dashboard(DashboardLinks.CULPRIT_OR_NODE + DashboardLinks.TIME_RANGE)
                 .summary(

@@ -13,7 +13,6 @@ final class DashboardLinks {
     static final String WORKLOAD = NAMESPACE + "{{ if ne $labels.workload \"" + Owner.ANY_BATCH_POD
             + "\" }}&var-workload={{ urlquery $labels.workload }}{{ end }}" + CLUSTER;
 
-    static final String POD = NAMESPACE + "&var-pod={{ urlquery $labels.pod }}" + CLUSTER;
     static final String NODE = "/d/kubepods-node?var-node={{ urlquery $labels.instance }}" + CLUSTER;
     static final String CULPRIT_OR_NODE = "{{ if $labels.workload }}" + WORKLOAD + "{{ else }}" + NODE + "{{ end }}";
     static final String AGENTS = "/d/kubepods-agent{{ with $labels.cluster }}?var-cluster={{ urlquery . }}{{ end }}";

@@ -6,11 +6,8 @@ import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.needs.Resource;
 
-/**
- * Words the fix in an alert's description, from the labels of kubepods_alert and the value to set. By workload, that is the alert's value. By pod, it
- * is the label recommended.
- */
-record FixTemplate(boolean byWorkload) {
+/** Words the fix in an alert's description, from the labels of kubepods_alert. The alert's value is the one to set. */
+final class FixTemplate {
     /** In vmalert before 1.90, match fails on a missing label unless index reads it. */
     static final String IS_OF_POD = "match \"^spec\" (index $labels \"setting\")";
 
@@ -23,31 +20,38 @@ record FixTemplate(boolean byWorkload) {
     private static final String IF_POD_LIMIT =
             "{{- if " + IS_OF_POD + " }} The command shows whether more limits must rise.{{ end }}";
 
-    String cpuLimit() {
-        return optionOrRaise(addReplicas(), Raise.When.NOW, "m") + """
+    private static final String HAS_VALUE = "gt $value 0.0";
+
+    /** The value is infinite if the node cannot spare more CPU. */
+    private static final String ADD_REPLICAS = "{{- else if gt $value 1e9 }} " + FixWords.ADD_REPLICAS;
+
+    private FixTemplate() {}
+
+    static String cpuLimit() {
+        return optionOrRaise(ADD_REPLICAS, Raise.When.NOW, "m") + """
                 .%s
                 %s
                 {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. %s{{ end }}{{ end }}""".formatted(ALSO_OPTION, IF_POD_LIMIT, AUTOSCALER);
     }
 
-    String cpuRequest() {
+    static String cpuRequest() {
         return """
                 {{- if %s }} %s.
                 {{- if not $labels.also }} If it has a CPU limit, keep that above the request.{{ end }}
-                %s{{ end }}""".formatted(hasValue(), raise(Raise.When.NOW, "m"), AUTOSCALER);
+                %s{{ end }}""".formatted(HAS_VALUE, raise(Raise.When.NOW, "m"), AUTOSCALER);
     }
 
-    String memory(Raise.When when) {
+    static String memory(Raise.When when) {
         return memory(when, "");
     }
 
-    String memoryAfterKill() {
+    static String memoryAfterKill() {
         return memory(
                 Raise.When.NOW,
                 "\n{{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}");
     }
 
-    private String memory(Raise.When when, String request) {
+    private static String memory(Raise.When when, String request) {
         return optionOrRaise("", when, "Mi")
                 + request
                 + """
@@ -57,43 +61,34 @@ record FixTemplate(boolean byWorkload) {
     }
 
     /** For a container that is down. It may lack either resource, and often ends too soon to get a value. */
-    String anyResource() {
+    static String anyResource() {
         String unit = "{{ if match \"memory\" $labels.setting }}Mi{{ else }}m{{ end }}";
-        return optionOrRaise(addReplicas(), Raise.When.NOW, unit) + """
+        return optionOrRaise(ADD_REPLICAS, Raise.When.NOW, unit) + """
                 .
                 {{- else if $labels.request }} Raise {{ $labels.setting }}.{{ end }}
                 {{- if match "requests.cpu" (print $labels.setting $labels.also) }} %s{{ end }}""".formatted(AUTOSCALER);
     }
 
-    String forCulprit(Resource resource) {
+    static String forCulprit(Resource resource) {
         String value =
                 "{{ if %s }}%s{{ else }}%s{{ end }}{{ with $labels.container }} for its container {{ . }}{{ end }}";
         return resource == CPU
-                ? FixWords.limitForCulprit(value.formatted(hasValue(), value("m"), "half of its use"))
-                : FixWords.requestForCulprit(value.formatted(hasValue(), value("Mi"), "its use"));
+                ? FixWords.limitForCulprit(value.formatted(HAS_VALUE, value("m"), "half of its use"))
+                : FixWords.requestForCulprit(value.formatted(HAS_VALUE, value("Mi"), "its use"));
     }
 
     /** Begins a chain of conditions. The caller ends the last sentence, and the chain. */
-    private String optionOrRaise(String ifNoRoom, Raise.When when, String unit) {
+    private static String optionOrRaise(String ifNoRoom, Raise.When when, String unit) {
         return "{{- if $labels.option }} Set {{ $labels.option }}.\n%s\n{{- else if %s }} %s"
-                .formatted(ifNoRoom, hasValue(), raise(when, unit));
+                .formatted(ifNoRoom, HAS_VALUE, raise(when, unit));
     }
 
-    /** The value is infinite if the node cannot spare more CPU. */
-    private String addReplicas() {
-        return byWorkload ? "{{- else if gt $value 1e9 }} " + FixWords.ADD_REPLICAS : "";
-    }
-
-    private String raise(Raise.When when, String unit) {
+    private static String raise(Raise.When when, String unit) {
         return FixWords.lead(when) + " {{ $labels.setting }}{{ with $labels.also }} and {{ . }}{{ end }} to "
                 + value(unit);
     }
 
-    private String hasValue() {
-        return byWorkload ? "gt $value 0.0" : "$labels.recommended";
-    }
-
-    private String value(String unit) {
-        return byWorkload ? "{{ printf \"%.0f\" $value }}" + unit : "{{ $labels.recommended }}";
+    private static String value(String unit) {
+        return "{{ printf \"%.0f\" $value }}" + unit;
     }
 }

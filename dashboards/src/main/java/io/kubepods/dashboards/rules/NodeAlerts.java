@@ -7,7 +7,7 @@ import static io.kubepods.dashboards.rules.Queries.series;
 import io.kubepods.diagnosis.Alert;
 import java.util.stream.Stream;
 
-/** The alerts about nodes and agents. They are the same by workload and by pod. */
+/** The alerts about nodes and agents. */
 final class NodeAlerts {
     static final String NODE = "{{ or $labels.node $labels.instance }}";
     static final String CULPRIT = "{{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}";
@@ -25,8 +25,7 @@ final class NodeAlerts {
                 It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}""".formatted(series(is(Alert.NODE_OOM_VICTIM) + ", cluster=%q, instance=%q", SHORT));
     }
 
-    /** @param byWorkload false for the alerts by pod, where each victim of a node's OOM has its own alert */
-    static Stream<Rule> ofNodes(boolean byWorkload) {
+    static Stream<Rule> ofNodes() {
         String incidents = "Run: kubectl kubepods incidents -A --node " + NODE;
         return Stream.of(
                 ofNode(Alert.NODE_OOM)
@@ -34,7 +33,7 @@ final class NodeAlerts {
                         .summary("Node " + NODE + " killed processes of pods that were within their limits.")
                         .description(
                                 "All pods together, or the node itself, had no memory left ({{ $labels.cause }}).",
-                                byWorkload ? victims() : "",
+                                victims(),
                                 CULPRIT,
                                 "Raise the pods' requests.memory to what they use.",
                                 incidents),

@@ -13,6 +13,7 @@ final class Queries {
     /** Bridges the gaps between replicas, and between the runs of a CronJob. */
     static final String LONG = "30m";
 
+    /** The store can have samples with the label recommended from before an upgrade. They must not make a second alert. */
     private static final String OF_REPLICA = "pod, instance, node, recommended, muted_by";
 
     /** Scrapes that find their targets by annotation copy these from the agent's pod or Service. They change with an upgrade. */

@@ -1,12 +1,11 @@
 package io.kubepods.dashboards.rules;
 
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The two files in deploy/rules that {@link AlertTable} fills. */
-enum RuleFile {
-    WORKLOADS("""
+/** The text of deploy/rules/workloads.rules.yaml, and of its copy in the chart. */
+final class RuleFile {
+    private static final String HEADER = """
             # Alerts for any store that speaks PromQL, one for each workload and container. README.md describes each.
             # The agent decides when a problem deserves a message, and exports kubepods_alert for that long. Read a query from the inside:
             #
@@ -20,43 +19,29 @@ enum RuleFile {
             #
             # If your scrape adds another label that differs between nodes, such as rack, drop it too. The chart has prometheusRule.nodeLabels for that:
             #   sed -i 's/kubernetes_io_arch/&, rack/' workloads.rules.yaml
-            """),
-    PORTABLE("""
-            # The alerts of workloads.rules.yaml, but one for each pod. Load only one of the two files. README.md describes each.
-            # The agent decides when a problem deserves a message, and exports kubepods_alert for that long.
-            """);
+            """;
 
-    private final String header;
+    private RuleFile() {}
 
-    RuleFile(String header) {
-        this.header = header;
+    static String yaml() {
+        return HEADER + ChartMark.fillWithDefaults(groups(false));
     }
 
-    String id() {
-        return name().toLowerCase(Locale.ROOT);
+    static String yamlForChart() {
+        return "# The rules of deploy/rules/workloads.rules.yaml, with marks that _rules.tpl fills.\n" + groups(true);
     }
 
-    String yaml() {
-        return header + ChartMark.fillWithDefaults(groups(false));
-    }
-
-    String yamlForChart() {
-        return "# The rules of deploy/rules/" + id() + ".rules.yaml, with marks that _rules.tpl fills.\n"
-                + groups(true);
-    }
-
-    private String groups(boolean withDashboards) {
-        AlertTable table = new AlertTable(this == WORKLOADS);
+    private static String groups(boolean withDashboards) {
         return """
                 # Generated from AlertTable.java by ./mvnw test -pl dashboards -am -Dgolden.update
                 groups:
-                - name: kubepods-exporter.%1$s
+                - name: kubepods-exporter.workloads
                   rules:
-                %2$s
+                %s
                 # Some hosted services allow only 20 rules in a group.
-                - name: kubepods-exporter.%1$s.neighbours
+                - name: kubepods-exporter.workloads.neighbours
                   rules:
-                %3$s""".formatted(id(), yaml(table.main(), withDashboards), yaml(table.ofNeighbours(), withDashboards));
+                %s""".formatted(yaml(AlertTable.main(), withDashboards), yaml(AlertTable.ofNeighbours(), withDashboards));
     }
 
     private static String yaml(Stream<Rule> rules, boolean withDashboards) {

@@ -3,14 +3,12 @@ package io.kubepods.dashboards.rules;
 import io.kubepods.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 class RuleFileTest {
-    @ParameterizedTest
-    @EnumSource
-    void theFileIsCurrent(RuleFile file) throws IOException {
-        GoldenFile.check(Path.of("../deploy/rules", file.id() + ".rules.yaml"), file.yaml());
-        GoldenFile.check(Path.of("../deploy/chart/files/rules", file.id() + ".rules.yaml"), file.yamlForChart());
+    @Test
+    void theFilesAreCurrent() throws IOException {
+        GoldenFile.check(Path.of("../deploy/rules/workloads.rules.yaml"), RuleFile.yaml());
+        GoldenFile.check(Path.of("../deploy/chart/files/rules/workloads.rules.yaml"), RuleFile.yamlForChart());
     }
 }

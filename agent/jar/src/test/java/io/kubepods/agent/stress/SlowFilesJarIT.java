@@ -114,7 +114,7 @@ class SlowFilesJarIT {
     private void awaitKills(RunningJar agent, int more) throws Exception {
         kills += more;
         node.oomKills(UID, ID, kills);
-        Wait.until(kills + " OOMs", () -> sum(agent, "kubepods_container_oom_incidents_total") == kills);
+        Wait.until(kills + " kills", () -> sum(agent, "kubepods_container_oom_kills_total") == kills);
     }
 
     private static double sum(RunningJar agent, String metric) throws IOException {

@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class MessagesBenchmark {
     private static final int MINUTES_AFTER = 100;
     private static final Duration SCRAPE = Duration.ofMillis(100);
-    private static final List<Path> FILES = List.of(Rules.PORTABLE, Rules.WORKLOADS);
 
     @TempDir
     private Path directory;
@@ -43,39 +40,28 @@ class MessagesBenchmark {
                         alertmanager(RunningAlertmanager.STACK.replace("[namespace", "[cluster, namespace"));
                 RunningAlertmanager ours = alertmanager(RunningAlertmanager.shippedRoute())) {
             deliver(all, List.of(stack, ours));
-            System.out.println(
-                    "| trouble | by pod, the stack's route | by pod, our route | by workload, the stack's route | by workload, our route |");
+            System.out.println("| trouble | the stack's route | our route |");
             for (Story story : Story.ALL) {
-                System.out.println(FILES.stream()
-                        .flatMap(file ->
-                                Stream.of(stack, ours).map(route -> Long.toString(count(route, cluster(story, file)))))
-                        .collect(Collectors.joining(" | ", "| " + story.title() + " | ", " |")));
+                System.out.printf(
+                        "| %s | %d | %d |%n", story.title(), count(stack, story.title()), count(ours, story.title()));
             }
-            Story.ALL.forEach(story -> assertTrue(count(stack, cluster(story, Rules.PORTABLE)) > 0, story.title()));
+            assertTrue(Story.ALL.stream().anyMatch(story -> count(stack, story.title()) > 0));
         }
-    }
-
-    private static String cluster(Story story, Path file) {
-        return story.title() + " " + file.getFileName();
     }
 
     private List<Firing> play(Story story) throws IOException, InterruptedException {
         Path own = Files.createTempDirectory(directory, "story");
-        List<Firing> all = new ArrayList<>();
         try (AlertCluster cluster = new AlertCluster(own)) {
             cluster.pass(1); // so that the agents see the pods start
             cluster.pass(Story.MINUTES, story.script().start(cluster));
             cluster.pass(MINUTES_AFTER);
             try (FiringAlerts alerts =
                     new FiringAlerts(own, cluster.nodes, (node, scrape) -> Map.of("instance", "node-" + node))) {
-                for (Path file : FILES) {
-                    List<Firing> found = alerts.of(file);
-                    found.forEach(each -> each.labels().put("cluster", cluster(story, file)));
-                    all.addAll(found);
-                }
+                List<Firing> found = alerts.of(Rules.WORKLOADS);
+                found.forEach(each -> each.labels().put("cluster", story.title()));
+                return found;
             }
         }
-        return all;
     }
 
     /** Both routes wait 30 s for a group, 5 minutes between its messages, and 12 hours before they repeat one. */

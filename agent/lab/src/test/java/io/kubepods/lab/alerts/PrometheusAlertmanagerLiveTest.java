@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Repository;
-import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.RunningJar;
 import io.kubepods.lab.prometheus.RunningPrometheus;
@@ -23,42 +22,39 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The agent, a real Prometheus and Debian's {@code prometheus-alertmanager} deliver alerts to a webhook. */
 class PrometheusAlertmanagerLiveTest {
-    private static final String POD = "recommender-84c7b5d9f6-tq2vj";
 
     @TempDir
     private Path directory;
 
     @Test
     void eachTeamGetsOneMessageUnlessItHasSilencedOrAcceptedTheProblem() throws Exception {
-        Files.writeString(
-                directory.resolve("rules.yml"), Files.readString(Rules.FILE).replace("for: 10m", "for: 0m"));
-        try (ThrottledReplicas node = new ThrottledReplicas(directory)) {
-            node.rollOut("cart", "old", "checkout", "");
-            node.rollOut("index", "old", "search", "oom_killed");
-            node.rollOut("batch", "old", "search", "throttled");
-            try (RunningJar agent = RunningJar.start(node.flags("--kube.pod-labels=team", "--metrics.profile=alerts"));
-                    RunningAlertmanager alertmanager = new RunningAlertmanager(directory, "4h");
-                    RunningPrometheus prometheus = prometheus(agent, alertmanager, "rules.yml")) {
-                String first = next(alertmanager);
-                assertEquals(
-                        Set.of("checkout: 10 x KubepodsThrottled of cart", "search: 10 x KubepodsThrottled of index"),
-                        Set.of(first, next(alertmanager)));
-                prometheus.await(
-                        "10", "count(namespace_pod:kubepods_alert:condition{problem='throttled', pod=~'batch.*'})");
+        KilledReplicas node = new KilledReplicas(directory);
+        node.rollOut("cart", "old", "checkout", "");
+        node.rollOut("index", "old", "search", "throttled");
+        node.rollOut("batch", "old", "search", "oom_killed");
+        node.rollOut("stray", "old", "", "");
+        try (RunningJar agent = RunningJar.start(node.flags("--kube.pod-labels=team", "--metrics.profile=essential"));
+                RunningAlertmanager alertmanager = new RunningAlertmanager(directory, "4h");
+                RunningPrometheus prometheus = prometheus(
+                        agent, alertmanager, Rules.WORKLOADS.toAbsolutePath().toString())) {
+            prometheus.await("40", "count(kubepods_container_oom_kills_total)");
+            List.of("cart", "index", "batch").forEach(node::kill);
+            String first = next(alertmanager);
+            assertEquals(
+                    Set.of("checkout: 1 x KubepodsOom of cart", "search: 1 x KubepodsOom of index"),
+                    Set.of(first, next(alertmanager)));
+            prometheus.await("10", "sum(kubepods_container_oom_kills_total{pod=~'batch.*'})");
 
-                alertmanager.silence("workload=cart");
-                node.rollOut("cart", "new", "checkout", "");
-                Wait.until(
-                        "the new pods are silenced",
-                        () -> alertmanager.silencedAlerts().findValuesAsString("pod").stream()
-                                        .filter(pod -> pod.startsWith("cart-new-"))
-                                        .count()
-                                == ThrottledReplicas.REPLICAS);
+            alertmanager.silence("workload=cart");
+            node.rollOut("cart", "new", "checkout", "");
+            prometheus.await("10", "count(kubepods_container_oom_kills_total{pod=~'cart-new-.*'})");
+            node.kill("cart");
+            prometheus.await("10", "count(kubepods_alert{pod=~'cart-new-.*'})");
+            assertEquals(List.of("cart"), alertmanager.silencedAlerts().findValuesAsString("workload"));
 
-                // Any message about cart or batch would come before this one.
-                node.rollOut("stray", "old", "", "");
-                assertEquals("platform: 10 x KubepodsThrottled of stray", next(alertmanager));
-            }
+            // Any message about cart or batch would come before this one.
+            node.kill("stray");
+            assertEquals("platform: 1 x KubepodsOom of stray", next(alertmanager));
         }
     }
 
@@ -71,16 +67,8 @@ class PrometheusAlertmanagerLiveTest {
                     Map.of("alertname", "KubepodsNodeNearEviction", "severity", "warning", "instance", "n1"),
                     Map.of("alertname", "KubepodsNodeOom", "severity", "critical", "instance", "n1"),
                     Map.of("alertname", "KubepodsNodeOom", "severity", "critical", "instance", "n2"),
-                    Map.of("alertname", "KubepodsOom", "severity", "warning", "workload", "api", "pod", "api-0"),
-                    Map.of(
-                            "alertname",
-                            "KubepodsOomLoop",
-                            "severity",
-                            "critical",
-                            "workload",
-                            "api",
-                            "pod",
-                            "api-0"))) {
+                    Map.of("alertname", "KubepodsOom", "severity", "warning", "workload", "api"),
+                    Map.of("alertname", "KubepodsOomLoop", "severity", "critical", "workload", "api"))) {
                 alertmanager.post(List.of(alert), List.of());
 
                 assertEquals(
@@ -124,7 +112,6 @@ class PrometheusAlertmanagerLiveTest {
 
     private RunningPrometheus prometheus(RunningJar agent, RunningAlertmanager alertmanager, String ruleFiles)
             throws IOException {
-        // A scrape that times out would resolve the alerts, which is a message too.
         String config = """
                 global: {scrape_interval: 4s, evaluation_interval: 1s}
                 scrape_configs:
@@ -135,28 +122,24 @@ class PrometheusAlertmanagerLiveTest {
     }
 
     @Test
-    void theWebhookGetsThePodTheLimitAndTheNextStep() throws Exception {
+    void theWebhookGetsTheWorkloadTheLimitAndTheNextStep() throws Exception {
         Files.writeString(directory.resolve("own.yml"), "groups: [{name: own, rules: [" + ruleOfTheManual() + "]}]");
-        try (RunningJar demo = RunningJar.start("--demo", "--metrics.profile=alerts");
+        try (RunningJar demo = RunningJar.start("--demo", "--metrics.profile=essential");
                 RunningAlertmanager alertmanager = new RunningAlertmanager(directory, "1s");
                 RunningPrometheus prometheus =
-                        prometheus(demo, alertmanager, Rules.FILE.toAbsolutePath() + ", own.yml")) {
+                        prometheus(demo, alertmanager, Rules.WORKLOADS.toAbsolutePath() + ", own.yml")) {
             JsonNode oom =
                     await(alertmanager, alert -> is(alert, "KubepodsOom")).path("annotations");
-            System.out.println(oom.toPrettyString());
             String description = oom.path("description").asString();
             assertEquals(
-                    "Pod shop/" + POD + " ran out of memory (container_limit).",
+                    "Container recommender of Deployment shop/recommender ran out of memory.",
                     oom.path("summary").asString());
-            assertTrue(description.contains(" Container recommender hit its memory limit of 192Mi. "), description);
+            assertTrue(description.contains(" at a memory limit of 192Mi (container_limit). "), description);
+            assertTrue(description.contains(" Raise limits.memory to 384Mi"), description);
             assertTrue(
-                    description.matches(".*\\. (Raise limits.memory|Its memory grows steadily, so look for a leak).*"),
+                    description.endsWith(" Run: kubectl kubepods explain Deployment/recommender -n shop --since 1d"),
                     description);
-            assertTrue(
-                    description.matches(".*(The agent recommends 384Mi for recommender|look for a leak).*"),
-                    description);
-            assertTrue(description.endsWith(" Run: kubectl kubepods explain " + POD + " -n shop"), description);
-            assertTrue(oom.path("runbook_url").asString().endsWith("/core/PROBLEMS.md#oom_killed"));
+            assertTrue(oom.path("runbook_url").asString().endsWith("#kubepodsoom"));
 
             await(
                     alertmanager,
@@ -178,7 +161,7 @@ class PrometheusAlertmanagerLiveTest {
 
     private static boolean is(JsonNode alert, String name) {
         return alert.at("/labels/alertname").asString().equals(name)
-                && alert.at("/labels/pod").asString("").equals(POD);
+                && alert.at("/labels/container").asString("").equals("recommender");
     }
 
     /** Alertmanager repeats each alert, so one that is skipped here comes again. */

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** An OOM kill goes through the jar, a real ruler with the alerts by workload or by pod, and Alertmanager. The test prints how long that took. */
+/** An OOM kill goes through the jar, a real ruler with the alerts by workload, and Alertmanager. The test prints how long that took. */
 class PrometheusDeliveryLiveTest {
     /** -Ddelivery.seconds=15 gives the usual intervals, with Alertmanager's group_wait of 30 s. */
     private static final int SECONDS = Integer.getInteger("delivery.seconds", 2);
@@ -31,9 +31,9 @@ class PrometheusDeliveryLiveTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"prometheus, true", "vmalert, true", "prometheus, false", "vmalert, false"})
-    void theReceiverGetsTheContainerItsLimitAndTheRecommendedOne(String ruler, boolean byWorkload) throws Exception {
-        Path file = (byWorkload ? Rules.WORKLOADS : Rules.PORTABLE).toAbsolutePath();
+    @ValueSource(strings = {"prometheus", "vmalert"})
+    void theReceiverGetsTheContainerItsLimitAndTheRecommendedOne(String ruler) throws Exception {
+        Path file = Rules.WORKLOADS.toAbsolutePath();
         PlainNode node = nodeWithOnePod();
         String[] flags = Stream.concat(Stream.of(node.flags()), Stream.of("--metrics.profile=verdicts"))
                 .toArray(String[]::new);
@@ -56,13 +56,12 @@ class PrometheusDeliveryLiveTest {
             System.out.printf("With %s, the message came after %.0f s.%n", ruler, (System.nanoTime() - killedAt) / 1e9);
             assertEquals("KubepodsOom", alert.at("/labels/alertname").asString());
             assertEquals(
-                    "Container api of " + (byWorkload ? "Pod " : "") + "shop/api-0 ran out of memory.",
+                    "Container api of Pod shop/api-0 ran out of memory.",
                     alert.at("/annotations/summary").asString());
             assertEquals(
                     "The kernel killed a process at a memory limit of 256Mi (container_limit). Raise limits.memory to 512Mi,"
                             + " and requests.memory to 256Mi if the nodes have room."
-                            + " Run: kubectl kubepods explain "
-                            + (byWorkload ? "Pod/api-0 -n shop --since 1d" : "api-0 -n shop"),
+                            + " Run: kubectl kubepods explain Pod/api-0 -n shop --since 1d",
                     alert.at("/annotations/description").asString());
         } finally {
             processes.forEach(each -> each.destroyForcibly().onExit().join());

@@ -43,7 +43,7 @@ class PrometheusReceiversLiveTest {
     }
 
     static Stream<String> routes() throws IOException {
-        String values = Files.readString(Rules.FILE.resolveSibling("stack-values.yaml"))
+        String values = Files.readString(Rules.RECORDINGS.resolveSibling("stack-values.yaml"))
                 .split("alertmanager:\n  config:\n", -1)[1];
         return Stream.of(RunningAlertmanager.shippedFile(), values.indent(-4));
     }

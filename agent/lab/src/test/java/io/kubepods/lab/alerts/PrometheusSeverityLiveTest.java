@@ -20,8 +20,8 @@ class PrometheusSeverityLiveTest {
     private long second;
 
     @Test
-    void eachAlertHasItsWorkloadAndTheSeverityOfItsPod(@TempDir Path directory) throws Exception {
-        SimulatedRuler ruler = new SimulatedRuler(Rules.FILE);
+    void eachCriticalProblemHasAnAlertAndOnlyThoseCanPage(@TempDir Path directory) throws Exception {
+        SimulatedRuler ruler = new SimulatedRuler(Rules.WORKLOADS);
         Path files = directory.resolve("demo");
         try (DemoNode demo = DemoNode.create(files, START);
                 Sources node = new Sources(Fixtures.config(files), () -> second * 1_000_000_000L)) {
@@ -37,13 +37,15 @@ class PrometheusSeverityLiveTest {
             node.sampler().close();
         }
 
-        String problems = "kubepods_container_problem{severity='critical'}";
-        String alerts = "ALERTS{severity='critical', alertstate='firing'}";
-        ruler.expect("group(count(" + alerts + ") > 3)", "{}");
-        ruler.expect("count by (pod) (" + alerts + ") > 1");
-        ruler.expect(problems + " unless on (pod) " + alerts);
-        ruler.expect(alerts + " unless on (pod) " + problems);
-        ruler.expect("last_over_time(ALERTS{pod!='', workload=''}[1h])");
+        String problems = "(kubepods_container_problem{severity='critical'} * on (namespace, pod) group_left (workload)"
+                + " group by (namespace, pod, workload) (kubepods_pod_info or kubepods_pod_terminated_info))";
+        String pages = "ALERTS{severity='critical', alertstate='firing'}";
+        ruler.expect("group(count(" + problems + ") > 3)", "{}");
+        ruler.expect("group(" + pages + ")", "{}");
+        ruler.expect("count by (namespace, workload) (" + pages + ") > 1");
+        ruler.expect(problems + " unless on (namespace, workload) ALERTS{alertstate='firing'}");
+        ruler.expect(pages + " unless on (namespace, workload) " + problems);
+        ruler.expect("last_over_time(ALERTS{namespace!='', workload=''}[1h])");
         ruler.check(directory);
     }
 }

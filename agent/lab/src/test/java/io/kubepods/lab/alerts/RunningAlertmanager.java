@@ -51,7 +51,7 @@ public final class RunningAlertmanager implements AutoCloseable {
     }
 
     static String shippedFile() throws IOException {
-        return Files.readString(Rules.FILE.resolveSibling("alertmanager.yaml"));
+        return Files.readString(Rules.RECORDINGS.resolveSibling("alertmanager.yaml"));
     }
 
     /** Has webhooks instead of Slack, because those get the labels. The pager gets nothing. */

@@ -7,14 +7,10 @@ enum Store {
     PROMETHEUS(30, true, rules -> rules),
 
     /** It has no staleness markers, and its ruler does not see the samples of the last minute yet. */
-    HOSTED(60, false, rules -> rules.replace("[5m])", "[4m] offset 1m)")),
+    HOSTED(60, false, rules -> rules.replace("[5m])", "[4m] offset 1m)").replace("[30m])", "[29m] offset 1m)")),
 
-    /** Thanos Ruler can add a label to all that it records, and to alerts. */
-    ADDS_LABEL(
-            30,
-            true,
-            rules -> rules.replaceAll("(?m)^  - record: .*$(?!\n    labels)", "$0\n    labels: {}")
-                    .replace("labels: {", "labels: {ruler: a, "));
+    /** Thanos Ruler can add a label to alerts. */
+    ADDS_LABEL(30, true, rules -> rules.replace("labels: {", "labels: {ruler: a, "));
 
     final int scrapeSeconds;
     final boolean marksStale;

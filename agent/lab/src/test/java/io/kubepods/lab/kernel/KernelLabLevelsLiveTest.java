@@ -44,7 +44,7 @@ class KernelLabLevelsLiveTest {
      * changes.
      */
     private static final String NOT_COMPARED =
-            "kubepods_.*_oom_incidents_total\\{.*|kubepods_slice_memory_(usage|working_set)_bytes\\{.*";
+            "kubepods_ooms_total\\{.*|kubepods_slice_memory_(usage|working_set)_bytes\\{.*";
 
     private static final Map<String, String> KILLED =
             Map.of("namespace", "shop", "pod", "hungry", "container", "leaker");
@@ -160,7 +160,7 @@ class KernelLabLevelsLiveTest {
         Map<String, Double> values = exposition(level).values();
         assertEquals(1.0, values.get(series("kubepods_container_oom_kills_total", KILLED)));
         Map<String, String> byItsLimit = with(KILLED, "cause", "container_limit");
-        assertEquals(1.0, values.get(series("kubepods_container_oom_incidents_total", byItsLimit)));
+        assertTrue(values.containsKey(series("kubepods_container_oom_last_timestamp_seconds", byItsLimit)));
 
         assertEquals(1, told(level).size());
         JsonNode told = told(level).get(0);

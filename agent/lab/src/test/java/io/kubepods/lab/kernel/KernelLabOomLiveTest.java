@@ -75,9 +75,10 @@ class KernelLabOomLiveTest {
                 wrong.add(each + " has " + kills + " kills");
             }
             for (String cause : CAUSES) {
-                double found = each.value(values, "kubepods_container_oom_incidents_total", Map.of("cause", cause));
-                if (found != (cause.equals(each.cause()) ? 1 : 0)) {
-                    wrong.add(each + " has " + found + " of " + cause);
+                double time =
+                        each.value(values, "kubepods_container_oom_last_timestamp_seconds", Map.of("cause", cause));
+                if (Double.isNaN(time) == cause.equals(each.cause())) {
+                    wrong.add(each + " has the time " + time + " for " + cause);
                 }
             }
             if (!each.told().equals(told(incidents, each.id()))) {
@@ -93,7 +94,7 @@ class KernelLabOomLiveTest {
             assertTrue(hasLog ? victim.matches("dd|bash") : victim.isEmpty(), incident.toString());
         }
         assertEquals(hasLog ? 1.0 : 0.0, values.get(series("kubepods_agent_kmsg_up", Map.of())));
-        assertSlicesAddUp(values, KernelLabDump.parse(lab.text("slices.txt")), cases);
+        assertSlicesAddUp(values, KernelLabDump.parse(lab.text("slices.txt")));
     }
 
     /** The entries of a container in {@code /api/v1/oom}. */
@@ -110,19 +111,12 @@ class KernelLabOomLiveTest {
     }
 
     /** Both slices contain all cases. */
-    private static void assertSlicesAddUp(Map<String, Double> values, KernelLabDump files, List<Case> cases) {
+    private static void assertSlicesAddUp(Map<String, Double> values, KernelLabDump files) {
         Map<String, String> paths =
                 Map.of("kubepods", "kubepods.slice", "burstable", "kubepods.slice/kubepods-burstable.slice");
         paths.forEach((slice, path) -> {
             double kills = files.value(path + "/memory.events", "oom_kill").orElseThrow();
             assertEquals(kills, values.get(series("kubepods_slice_oom_kills_total", Map.of("slice", slice))));
-            for (String cause : CAUSES) {
-                double ooms = cases.stream()
-                        .filter(each -> each.cause().equals(cause))
-                        .count();
-                Map<String, String> labels = Map.of("slice", slice, "cause", cause);
-                assertEquals(ooms, values.get(series("kubepods_slice_oom_incidents_total", labels)), slice + cause);
-            }
         });
     }
 
@@ -141,14 +135,14 @@ class KernelLabOomLiveTest {
         double rightContainer = 0;
         for (int pod = 0; pod < 10; pod++) {
             for (String container : List.of("api", "log", "mesh")) {
-                Map<String, String> labels = Map.of("namespace", "storm", "pod", "pod-" + pod, "container", container);
                 // Each container is killed twice, so further kills belong to another one.
-                double found = incidents(named, "kubepods_container_oom_incidents_total", labels);
+                double found =
+                        ooms(named, "container=\"%s\",namespace=\"storm\",pod=\"pod-%d\"".formatted(container, pod));
                 rightContainer += Math.min(2, found);
             }
         }
         assertTrue(rightContainer >= 57, rightContainer + " of 60 carry the right container");
-        double ofContainersLimits = values(named, "container_limit") - values(storm, "container_limit");
+        double ofContainersLimits = ooms(named, "cause=\"container_limit\"") - ooms(storm, "cause=\"container_limit\"");
         assertEquals(60, ofContainersLimits, "of containers' limits");
     }
 
@@ -164,43 +158,36 @@ class KernelLabOomLiveTest {
         assertEquals(
                 truth.value(kubepods, "oom_kill").orElseThrow(),
                 values.getOrDefault(series("kubepods_slice_oom_kills_total", slice), -1.0));
-        assertEquals(ooms, incidents(values, "kubepods_slice_oom_incidents_total", slice));
+        assertEquals(ooms, ooms(values, ""));
         for (int pod = 0; pod < 10; pod++) {
             String file = "kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod11111111_2222_4333_8444_"
                     + String.format(Locale.ROOT, "%012d", 200 + pod) + ".slice/memory.events";
             String uid = String.format(Locale.ROOT, "11111111-2222-4333-8444-%012d", 200 + pod);
             String label = phase.equals("storm") ? uid : "pod-" + pod;
             double kills = 0;
-            double incidents = 0;
             for (Map.Entry<String, Double> series : values.entrySet()) {
                 if (series.getKey().contains("pod=\"" + label + "\"")) {
                     String name = series.getKey();
                     kills += name.matches("kubepods_(container|pod_unattributed)_oom_kills_total.*")
                             ? series.getValue()
                             : 0;
-                    incidents += name.matches("kubepods_(container|pod_unattributed)_oom_incidents_total.*")
-                            ? series.getValue()
-                            : 0;
                 }
             }
             assertEquals(truth.value(file, "oom_kill").orElseThrow(), kills, label);
-            assertEquals(truth.value(file, "oom_group_kill").orElseThrow(), incidents, label);
+            assertEquals(
+                    truth.value(file, "oom_group_kill").orElseThrow(),
+                    ooms(values, "pod=\"" + uid + "\"") + ooms(values, "pod=\"pod-" + pod + "\""),
+                    label);
         }
         return values;
     }
 
-    private static double values(Map<String, Double> values, String cause) {
-        return values.getOrDefault(
-                series("kubepods_slice_oom_incidents_total", Map.of("slice", "kubepods", "cause", cause)), Double.NaN);
-    }
-
-    private static double incidents(Map<String, Double> values, String family, Map<String, String> labels) {
-        double sum = 0;
-        for (String cause : CAUSES) {
-            Map<String, String> all = new TreeMap<>(labels);
-            all.put("cause", cause);
-            sum += values.getOrDefault(series(family, all), Double.NaN);
-        }
-        return sum;
+    /** The sum of the series of kubepods_ooms_total that have this text. */
+    private static double ooms(Map<String, Double> values, String labels) {
+        return values.entrySet().stream()
+                .filter(each -> each.getKey().startsWith("kubepods_ooms_total{")
+                        && each.getKey().contains(labels))
+                .mapToDouble(Map.Entry::getValue)
+                .sum();
     }
 }

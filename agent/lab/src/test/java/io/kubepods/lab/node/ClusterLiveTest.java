@@ -51,7 +51,7 @@ class ClusterLiveTest {
 
     @Test
     void firstOomOfAPodAlertsButNoneFromBeforeTheInstallation() throws IOException {
-        assertEquals(Set.of("lab/first"), alerts("installed", "KubepodsOom"));
+        assertEquals(Set.of("first"), killed("installed"));
         assertTrue(oomSeries("installed", "old").stream().anyMatch(line -> line.contains("oom_kills_total")));
     }
 
@@ -73,28 +73,30 @@ class ClusterLiveTest {
                         .map(labels -> labels.path("workload").asString() + " "
                                 + labels.path("container").asString() + " "
                                 + labels.path("limit").asString(""))
-                        .filter(alert -> !alert.startsWith(
-                                "old ")) // it alerts if it was killed in the minute before the installation
                         .sorted()
                         .toList());
     }
 
     @Test
-    void throttlingAlerts() throws IOException {
-        assertEquals(Set.of("lab/spinner"), alerts("installed", "KubepodsThrottled"));
+    void aLabelThatNoPrometheusSelectsIsRefused() throws IOException {
+        assertTrue(lab.text("wrong-label").contains("Set commonLabels.release to stack."), lab.text("wrong-label"));
+    }
+
+    @Test
+    void otherPodsGetNoReports() throws IOException {
+        assertTrue(lab.text("private").contains("web.privateReports=false"), lab.text("private"));
     }
 
     @Test
     void aDelayAlertsAndEachThrottledPodGetsOneAlert() throws IOException {
         List<String> throttled = json("delayed").findValues("labels").stream()
-                .filter(labels -> !labels.has("alert"))
                 .map(labels -> labels.path("alertname").asString() + " "
-                        + labels.path("pod").asString(""))
+                        + labels.path("workload").asString(""))
                 .filter(alert -> alert.contains("Throttled"))
                 .sorted()
                 .toList();
-        assertEquals(List.of("KubepodsThrottled spinner", "KubepodsThrottledTooLong bursts"), throttled);
-        assertTrue(lab.text("delayed").contains("It is throttled for too long at a time."), lab.text("delayed"));
+        assertEquals(List.of("KubepodsThrottledTooLong bursts", "KubepodsThrottledTooLong spinner"), throttled);
+        assertTrue(lab.text("delayed").contains("Each delay lasts up to about"), lab.text("delayed"));
     }
 
     @Test
@@ -104,7 +106,7 @@ class ClusterLiveTest {
 
     @Test
     void upgradeKeepsCountsAndTimes() throws IOException {
-        assertEquals(4, oomSeries("installed", "first").size(), "kills, incidents, the time and the limit");
+        assertEquals(3, oomSeries("installed", "first").size(), "OOMs, kills and the time");
         assertEquals(oomSeries("installed", "first"), oomSeries("upgraded", "first"));
         assertEquals(oomSeries("installed", "old"), oomSeries("upgraded", "old"));
         assertEquals(
@@ -114,7 +116,7 @@ class ClusterLiveTest {
 
     @Test
     void oomDuringAnUpgradeAlertsWithItsOwnTime() throws IOException {
-        assertEquals(Set.of("lab/first", "lab/meanwhile"), alerts("upgraded", "KubepodsOom"));
+        assertEquals(Set.of("first", "meanwhile"), killed("upgraded"));
         JsonNode incident = json("upgraded/oom").at("/incidents/0");
         assertEquals("meanwhile", incident.path("pod").asString());
         long time = Instant.parse(incident.path("time").asString()).getEpochSecond();
@@ -142,12 +144,11 @@ class ClusterLiveTest {
         return new ObjectMapper().readTree(lab.text(file));
     }
 
-    /** The pods for which the classic alert has fired so far. */
-    private static Set<String> alerts(String step, String alert) throws IOException {
+    /** The containers for which KubepodsOom has fired so far. */
+    private static Set<String> killed(String step) throws IOException {
         return json(step + "/alerts").findValues("metric").stream()
-                .filter(labels -> labels.path("alertname").asString().equals(alert) && !labels.has("alert"))
-                .map(labels -> labels.path("namespace").asString("") + "/"
-                        + labels.path("pod").asString())
+                .filter(labels -> labels.path("alertname").asString().equals("KubepodsOom"))
+                .map(labels -> labels.path("container").asString())
                 .collect(toSet());
     }
 
@@ -155,7 +156,7 @@ class ClusterLiveTest {
     private static List<String> oomSeries(String step, String pod) throws IOException {
         return lab.text(step + "/metrics")
                 .lines()
-                .filter(line -> line.matches("\\w+_oom_(kills|incidents|last)_.*pod=\"" + pod + "\"} [1-9].*"))
+                .filter(line -> line.matches("\\w+_oom(s|_kills|_last)_.*pod=\"" + pod + "\".*} [1-9].*"))
                 .toList();
     }
 }

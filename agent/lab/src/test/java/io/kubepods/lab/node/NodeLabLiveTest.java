@@ -206,13 +206,14 @@ class NodeLabLiveTest {
             Map<NodeLabSeries, Double> metrics = series(moment + "/metrics");
             assertEquals(kernels, metrics.get(new NodeLabSeries("kubepods_container_oom_kills_total", labels)));
             metrics.keySet()
-                    .removeIf(series -> !series.name().endsWith("_oom_incidents_total")
+                    .removeIf(series -> !series.name().endsWith("_oom_last_timestamp_seconds")
                             || !series.label("pod").equals("hungry"));
-            metrics.values().removeIf(value -> value == 0);
             Map<String, String> cause = new TreeMap<>(labels);
             cause.put("cause", "container_limit");
             assertEquals(
-                    Map.of(new NodeLabSeries("kubepods_container_oom_incidents_total", cause), 2.0), metrics, moment);
+                    Set.of(new NodeLabSeries("kubepods_container_oom_last_timestamp_seconds", cause)),
+                    metrics.keySet(),
+                    moment);
             assertIncidents(JSON.readTree(lab.text(moment + "/oom")).path("incidents"));
         }
         List<String> lines = linesAboutOoms();

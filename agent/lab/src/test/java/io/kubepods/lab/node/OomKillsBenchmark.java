@@ -3,6 +3,7 @@ package io.kubepods.lab.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import java.io.IOException;
@@ -121,11 +122,17 @@ class OomKillsBenchmark {
         }
         List<String> found = alerts().filter(each ->
                         each.label("pod").equals(pod) && each.label("alert").equals("oom"))
-                .map(each -> each.label("limit") + " to " + each.label("recommended"))
+                .map(each -> each.label("limit") + " to " + AlertNode.toSet(highest(), each))
                 .toList();
         if (found.size() != 2 || !found.containsAll(expected)) {
             faults.add(pod + " had the alerts " + found + " instead of " + expected);
         }
+    }
+
+    private List<Sample> highest() {
+        return series.keySet().stream()
+                .map(each -> new Sample(each.name(), each.labels(), series.get(each)))
+                .toList();
     }
 
     private Stream<Sample> alerts() {

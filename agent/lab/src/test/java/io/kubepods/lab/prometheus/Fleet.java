@@ -120,7 +120,7 @@ final class Fleet {
         String name = series.at("/metric/__name__").asString();
         ProblemHistory history = name.matches(".*_time(stamp)?_seconds.*")
                 ? ProblemHistory.EACH_HOUR
-                : name.matches(".*(_total|_count|_sum|_bucket|:nonzero)")
+                : name.matches(".*(_total|_count|_sum|_bucket)")
                         ? ProblemHistory.RISING
                         : last == values[0] ? ProblemHistory.CONSTANT : ProblemHistory.NOISY;
         if (name.equals(OOMS) && "recommender".equals(labels.get("container"))) {

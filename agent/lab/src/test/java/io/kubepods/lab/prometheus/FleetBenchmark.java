@@ -79,8 +79,7 @@ class FleetBenchmark {
                         rule_files: [rules.yml]
                         """.formatted(demo.port()))) {
             prometheus.awaitScrapes(20);
-            prometheus.await(
-                    "1", "group(namespace_pod_container:kubepods_throttled_periods:ratio5m{container=\"orders\"})");
+            prometheus.await("1", "group(namespace:kubepods_cpu_usage_seconds:rate5m)");
             String all =
                     prometheus.get("/api/v1/query?query=" + URLEncoder.encode("{__name__=~\"[a-z].*\"}[10s]", UTF_8));
             return new Fleet(nodes, new ObjectMapper().readTree(all).at("/data/result"));

@@ -1,21 +1,18 @@
 package io.kubepods.lab.prometheus;
 
 import static io.kubepods.lab.prometheus.TroubledNodes.SCRAPE_SECONDS;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.view.PodSearch;
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
-import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,16 +26,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /**
  * An alert about a pod sends its reader to {@code explain}. A real Prometheus evaluates each such alert on the scrapes of {@link TroubledNodes}.
- * In each minute in which it fires, the same agent must report the problem that its runbook link leads to.
+ * In each minute in which a pod keeps it firing, the same agent must report the problem that the alert names.
  */
 class PrometheusAlertsLiveTest {
-    /** Long enough for the longest {@code for} after the gap in the scrapes. */
+    /** Long enough for the slowest alert after the gap in the scrapes. */
     private static final int SECONDS = 75 * 60;
 
     /** The ids of the problems. A pod without a row in {@code top} has no entry there. */
@@ -50,11 +46,13 @@ class PrometheusAlertsLiveTest {
 
     private record Moment(String pod, long second) {}
 
+    private record Firing(Moment moment, String problem) {}
+
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         start = Instant.now().getEpochSecond() - SECONDS;
         new TroubledNodes(directory, Instant.ofEpochSecond(start))
-                .record(List.of("alerts"), SECONDS, PrometheusAlertsLiveTest::ask);
+                .record(List.of("essential"), SECONDS, PrometheusAlertsLiveTest::ask);
         // Imported series have no staleness markers. The short lookback replaces them.
         prometheus = new RunningPrometheus(directory, "{}", "--query.lookback-delta=59s");
         prometheus.await("1", "vector(1)");
@@ -85,61 +83,44 @@ class PrometheusAlertsLiveTest {
                 .addAll(problems.stream().map(Problem::id).toList());
     }
 
-    static Stream<Object[]> alertsAboutAPod() throws IOException {
-        return Rules.all().stream()
-                .filter(rule -> rule.path("annotations").toString().contains("$labels.pod"))
-                .filter(rule -> !rule.get("alert").asString().equals("KubepodsProblem")) // it reads the diagnosis
-                .map(rule -> new Object[] {
-                    rule.get("alert").asString(),
-                    rule.at("/annotations/runbook_url").asString().replaceFirst(".*#", ""),
-                    Duration.parse("PT" + rule.path("for").asString("0m"))
-                });
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("alertsAboutAPod")
-    void explainAndTopHaveTheSameProblem(String alert, String id, Duration pending) throws Exception {
-        List<Moment> firing = firing(alert, pending);
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.MATCH_NONE,
+            names = {"NODE_.*", "AGENT_IMPAIRED", "OOM_IN_UNKNOWN_POD"})
+    void explainAndTopHaveTheSameProblem(Alert alert) throws Exception {
+        List<Firing> firing = firing(alert);
         assertFalse(firing.isEmpty(), alert + " never fires. Cause its problem in TroubledNodes.");
-        // This alert is about the delay, whichever CPU limit causes it.
-        Set<String> ids = alert.equals("KubepodsThrottledTooLong")
-                ? Set.of(id, "throttled_in_bursts", "pod_throttled")
-                : Set.of(id);
         List<String> misses = new ArrayList<>();
-        for (Moment moment : firing) {
-            if (Collections.disjoint(ids, explain.getOrDefault(moment, Set.of()))) {
-                misses.add(moment + ": explain has " + explain.get(moment));
+        for (Firing each : firing) {
+            // This alert is about the delay, whichever CPU limit causes it.
+            Set<String> ids = alert == Alert.THROTTLED
+                    ? Set.of("throttled", "throttled_in_bursts", "pod_throttled")
+                    : Set.of(each.problem);
+            if (Collections.disjoint(ids, explain.getOrDefault(each.moment, Set.of()))) {
+                misses.add(each + ": explain has " + explain.get(each.moment));
             }
-            if (top.containsKey(moment) && Collections.disjoint(ids, top.get(moment))) {
-                misses.add(moment + ": top has " + top.get(moment));
+            if (top.containsKey(each.moment) && Collections.disjoint(ids, top.get(each.moment))) {
+                misses.add(each + ": top has " + top.get(each.moment));
             }
         }
-        assertEquals("", String.join("\n", misses), id);
+        assertEquals("", String.join("\n", misses));
     }
 
-    private static List<Moment> firing(String alert, Duration pending) throws Exception {
-        JsonNode answer = new ObjectMapper()
-                .readTree(prometheus.get("/api/v1/query_range?start=%d&end=%d&step=%d&query=%s"
-                        .formatted(
-                                start,
-                                start + SECONDS,
-                                SCRAPE_SECONDS,
-                                URLEncoder.encode(Rules.expanded(alert), UTF_8))));
-        assertEquals("success", answer.path("status").asString(), answer::toString);
-        List<Moment> firing = new ArrayList<>();
-        for (JsonNode series : answer.at("/data/result")) {
-            String pod = series.at("/metric/namespace").asString("") + "/"
-                    + series.at("/metric/pod").asString("");
-            long since = 0;
-            long last = Integer.MIN_VALUE;
+    private static List<Firing> firing(Alert alert) throws Exception {
+        String query = "kubepods_alert{alert='%s'} and on (namespace, workload) (%s)"
+                .formatted(
+                        alert.label(),
+                        Rules.alert(alert.ruleName()).path("expr").asString());
+        String range = "query_range?start=%d&end=%d&step=%d".formatted(start, start + SECONDS, SCRAPE_SECONDS);
+        List<Firing> firing = new ArrayList<>();
+        for (JsonNode series : RecordedWeek.query(prometheus, range, query)) {
+            JsonNode labels = series.path("metric");
+            String pod = labels.path("namespace").asString("") + "/"
+                    + labels.path("pod").asString("");
             for (JsonNode value : series.get("values")) {
-                long second = value.get(0).asLong() - start;
-                since = second - last > SCRAPE_SECONDS ? second : since;
-                last = second;
-                if (second - since >= pending.toSeconds()
-                        && series.get("metric").has("pod")) {
-                    firing.add(new Moment(pod, second));
-                }
+                firing.add(new Firing(
+                        new Moment(pod, value.get(0).asLong() - start),
+                        labels.path("problem").asString()));
             }
         }
         return firing;

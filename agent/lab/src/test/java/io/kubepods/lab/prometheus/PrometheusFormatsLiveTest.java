@@ -3,9 +3,7 @@ package io.kubepods.lab.prometheus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.RunningJar;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,7 +53,7 @@ class PrometheusFormatsLiveTest {
     }
 
     private void prometheus2TakesProtobuf() throws Exception {
-        try (RunningJar demo = RunningJar.start("--demo");
+        try (RunningJar demo = RunningJar.start("--demo", "--web.private-reports=false");
                 RunningPrometheus prometheus = new RunningPrometheus(
                         directory,
                         RunningPrometheus.EACH_SECOND + "- job_name: protobuf\n"
@@ -64,11 +62,10 @@ class PrometheusFormatsLiveTest {
             prometheus.awaitScrapes(20);
             prometheus.assertNoScrapeFailed("");
             prometheus.await("1", nativeQuantile("job=\"protobuf\""));
-            prometheus.await("1", "max(kubepods_container_oom_incidents_total) >= bool 1");
+            prometheus.await("1", "max(kubepods_ooms_total) >= bool 1");
             assertEquals("", prometheus.query("kubepods_container_cpu_throttle_tick_ratio_count"));
-            prometheus.await("1", "count(" + burstsAlertWithoutWaits() + ") > bool 0");
-            String exemplars = prometheus.get(
-                    "/api/v1/query_exemplars?query=kubepods_container_oom_incidents_total&start=0&end=9999999999");
+            String exemplars =
+                    prometheus.get("/api/v1/query_exemplars?query=kubepods_ooms_total&start=0&end=9999999999");
             assertTrue(exemplars.contains("\"command\":"), exemplars);
             assertEquals(List.of(), prometheus.complaints());
         }
@@ -78,11 +75,5 @@ class PrometheusFormatsLiveTest {
     private static String nativeQuantile(String labels) {
         return "histogram_quantile(0.9, sum(rate(kubepods_container_cpu_throttle_tick_ratio{container=\"cart\", "
                 + labels + "}[1m]))) > bool 0.1";
-    }
-
-    private static String burstsAlertWithoutWaits() throws IOException {
-        return Rules.condition("KubepodsThrottledInBursts")
-                .replace(":1m]", ":1s]")
-                .replaceAll("([<>]) (36|300|3600)\\b", "$1 1");
     }
 }

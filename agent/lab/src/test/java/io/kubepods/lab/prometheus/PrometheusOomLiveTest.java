@@ -1,7 +1,5 @@
 package io.kubepods.lab.prometheus;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.Sources;
 import io.kubepods.agent.cli.Config;
@@ -94,9 +92,9 @@ class PrometheusOomLiveTest {
                 scrape();
             }
         }
-        for (String counter : List.of("incidents", "kills")) {
+        for (String counter : List.of("ooms", "(container|pod_unattributed)_oom_kills")) {
             expected.append("""
-                  - expr: group by (container) (increase({__name__=~"kubepods_(container|pod_unattributed)_oom_%s_total"}[%ds]) > 0)
+                  - expr: group by (container) (increase({__name__=~"kubepods_%s_total"}[%ds]) > 0)
                     eval_time: %ds
                     exp_samples: [%s]
                 """.formatted(
@@ -109,7 +107,7 @@ class PrometheusOomLiveTest {
 
     private void scrape() throws IOException {
         for (Sample sample : ServedCounters.read(new NodeMetrics(Diagnosed.of(agent.sampler())), Format.TEXT)) {
-            if (sample.name().contains("_oom_")) {
+            if (sample.name().contains("_oom")) {
                 String labels = sample.labels().entrySet().stream()
                         .map(label -> label.getKey() + "=\"" + label.getValue() + "\"")
                         .collect(Collectors.joining(","));
@@ -147,32 +145,6 @@ class PrometheusOomLiveTest {
         kill(next, 2);
         expect("proxy");
         assertPromtoolAgrees();
-    }
-
-    @Test
-    void theLimitOfAnOomOutlivesTheAgentAndThePod() throws Exception {
-        DayNode.Pod pod = node.add("shop-0", false);
-        expect("");
-        assertEquals(List.of(), valuesOfApi("kubepods_container_oom_last_limit_bytes"));
-        List<Double> limit = valuesOfApi("kubepods_container_memory_limit_bytes");
-        assertEquals(1, limit.size());
-
-        kill(pod, 1);
-        expect("api");
-        restartAgent();
-        node.remove(pod);
-        expect("");
-
-        assertEquals(List.of(), valuesOfApi("kubepods_container_memory_limit_bytes"));
-        assertEquals(limit, valuesOfApi("kubepods_container_oom_last_limit_bytes"));
-    }
-
-    private List<Double> valuesOfApi(String metric) throws IOException {
-        return ServedCounters.read(new NodeMetrics(Diagnosed.of(agent.sampler())), Format.TEXT).stream()
-                .filter(sample -> sample.name().equals(metric)
-                        && "api".equals(sample.labels().get("container")))
-                .map(Sample::value)
-                .toList();
     }
 
     /** Without a state file, counts start again. Prometheus handles that as a counter reset. */

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -38,6 +37,9 @@ import tools.jackson.databind.node.ObjectNode;
  * minute of that hour. Prometheus also runs the rules itself from then on, without their {@code for}.
  */
 class PrometheusProfilesLiveTest {
+    /** The agent's ten minutes, and the rule's range. */
+    private static final int OOM_ALERT_SECONDS = 40 * 60;
+
     private static RunningPrometheus prometheus;
     private static RunningPrometheus past;
     private static long start;
@@ -53,7 +55,7 @@ class PrometheusProfilesLiveTest {
         // If a first OOM is counted only after the scrape that follows it, lean shows it one step shorter.
         new TroubledNodes(directory, Instant.ofEpochSecond(start))
                 .withDemoLead(Duration.ofSeconds(20))
-                .record(List.of("full", "lean", "alerts", "essential"), SECONDS, (agent, second) -> {});
+                .record(List.of("full", "lean", "essential", "verdicts"), SECONDS, (agent, second) -> {});
         Path copy = Files.createDirectory(directory.resolve("copy"));
         assertEquals(
                 0,
@@ -63,16 +65,15 @@ class PrometheusProfilesLiveTest {
         // Imported series have no staleness markers. The short lookback replaces them.
         past = new RunningPrometheus(copy, "{}", "--query.lookback-delta=59s");
         past.await("1", "vector(1)");
-        Files.writeString(
-                directory.resolve("rules.yml"), Rules.withoutIntervals().replaceAll("(?m)^ +for: .*\n", ""));
+        Files.writeString(directory.resolve("rules.yml"), Rules.withoutIntervals());
+        Files.writeString(directory.resolve("alerts.yml"), Rules.withoutWaiting());
         // The last scrape must stay valid, however long the simulation took.
         prometheus = new RunningPrometheus(
                 directory,
-                "{global: {evaluation_interval: 2s}, rule_files: [rules.yml]}",
+                "{global: {evaluation_interval: 2s}, rule_files: [rules.yml, alerts.yml]}",
                 "--query.lookback-delta=15m");
         prometheus.await("1", "max(count_over_time(workload:kubepods_cpu_request_cores_per_pod:last2h[1h])) >= bool 4");
-        for (String alert :
-                List.of("KubepodsDrift", "KubepodsNodeNearEviction", "KubepodsOom", "KubepodsThrottledInBursts")) {
+        for (String alert : List.of("KubepodsNodeNearEviction", "KubepodsOom", "KubepodsThrottledTooLong")) {
             prometheus.await("1", "max(count_over_time(ALERTS{alertname=\"" + alert + "\"}[1h])) >= bool 3");
         }
         recorded = Instant.now().getEpochSecond() - 3;
@@ -86,15 +87,15 @@ class PrometheusProfilesLiveTest {
     @Test
     void eachAlertHasItsTroubleAndHoldsInTheSameMinutes() throws Exception {
         List<String> problems = new ArrayList<>();
-        for (JsonNode rule : Rules.all()) {
-            String name = rule.path("alert").asString("");
+        for (JsonNode rule : Rules.all(Rules.WORKLOADS)) {
+            String name = rule.path("alert").asString();
             boolean isAboutScrape = name.startsWith("KubepodsAgent") || name.equals("KubepodsLabelsOverridden");
-            if (!name.isEmpty() && !isAboutScrape) {
+            if (!isAboutScrape) {
                 Map<Point, Double> full = history(alert(name, "full"));
                 if (full.isEmpty()) {
                     problems.add(name + " never holds");
                 }
-                for (String profile : List.of("lean", "alerts")) {
+                for (String profile : List.of("lean", "essential", "verdicts")) {
                     compare(name + " with " + profile, full, history(alert(name, profile)), problems);
                 }
             }
@@ -103,40 +104,17 @@ class PrometheusProfilesLiveTest {
     }
 
     @Test
-    void essentialAlertsOnOomKillsAndDelaysAndNeverMoreThanFull() throws Exception {
-        Set<String> kept = new TreeSet<>();
-        List<String> problems = new ArrayList<>();
-        for (JsonNode rule : Rules.all()) {
-            String name = rule.path("alert").asString("");
-            Map<Point, Double> essential =
-                    name.isEmpty() || name.startsWith("KubepodsAgent") ? Map.of() : history(alert(name, "essential"));
-            if (!essential.isEmpty()) {
-                kept.add(name.replace("Kubepods", ""));
-                compare(name, history(alert(name, "full")), essential, problems);
-            }
-        }
-        assertEquals("", String.join("\n", problems));
-        assertEquals(
-                "MemoryGrows NodeNearEviction NodeOom NodeOomVictim Oom OomInUnknownPod PodEvicted Problem RestartsWhileThrottled ThrottledTooLong",
-                String.join(" ", kept));
-
-        // The alerts about the agent need ranges of recorded series, which only the running rules have.
-        String aboutAgent = "ALERTS{alertname=~\"KubepodsAgent.*\"}";
-        assertEquals(current(of("full", aboutAgent)), current(of("essential", aboutAgent)));
-    }
-
-    @Test
     void prometheusFiresTheSameAlerts() throws Exception {
         Map<Point, Double> full = current(of("full", "ALERTS{alertstate=\"firing\"}"));
         assertTrue(full.size() > 5, full::toString);
         assertEquals(full, current(of("lean", "ALERTS")));
-        assertEquals(full, current(of("alerts", "ALERTS")));
+        assertEquals(full, current(of("essential", "ALERTS")));
     }
 
     @Test
     void firstOomAlertsOnceDespiteARestartAndAGap() throws Exception {
-        assertOomAlert("once", TroubledNodes.FIRST_OOM, TroubledNodes.FIRST_OOM + 900);
-        assertOomAlert("unseen", TroubledNodes.GAP_END, TroubledNodes.OOM_IN_GAP + 900);
+        assertOomAlert("once", TroubledNodes.FIRST_OOM, TroubledNodes.FIRST_OOM + OOM_ALERT_SECONDS);
+        assertOomAlert("unseen", TroubledNodes.GAP_END, SECONDS + 1);
     }
 
     private static void assertOomAlert(String pod, int from, int to) throws Exception {
@@ -146,7 +124,7 @@ class PrometheusProfilesLiveTest {
                         .asLongStream()
                         .boxed()
                         .toList(),
-                history(alert("KubepodsOom", "alerts")).keySet().stream()
+                history(alert("KubepodsOom", "lean")).keySet().stream()
                         .filter(point -> point.labels.contains('"' + pod + '"'))
                         .map(Point::second)
                         .sorted()
@@ -156,12 +134,8 @@ class PrometheusProfilesLiveTest {
     @Test
     void leanRecordsTheSameValues() throws Exception {
         List<String> problems = new ArrayList<>();
-        for (JsonNode rule :
-                Rules.all().stream().filter(each -> each.has("record")).toList()) {
+        for (JsonNode rule : Rules.all(Rules.RECORDINGS)) {
             String name = rule.get("record").asString();
-            if (name.endsWith("oom_incidents:increase15m")) {
-                continue; // it misses each first OOM in lean, which the next rules make up for
-            }
             String expression = rule.get("expr").asString();
             compare(name, history(of("full", expression)), history(of("lean", expression)), problems);
             compare(name, current(of("full", name)), current(of("lean", name)), problems);
@@ -223,7 +197,7 @@ class PrometheusProfilesLiveTest {
 
     /** Returns 1 while the alert's condition holds. */
     private static String alert(String name, String profile) throws Exception {
-        return "group without () (" + of(profile, Rules.expanded(name)) + ")";
+        return "group without () (" + of(profile, Rules.alert(name).path("expr").asString()) + ")";
     }
 
     private static String of(String profile, String expression) {

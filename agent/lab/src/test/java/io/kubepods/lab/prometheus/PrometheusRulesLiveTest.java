@@ -1,7 +1,6 @@
 package io.kubepods.lab.prometheus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -43,52 +42,6 @@ class PrometheusRulesLiveTest {
         Path test = Files.writeString(
                 directory.resolve("test.yml"),
                 Files.readString(RULES.resolve("workloads.test.yaml")).replaceAll(details, ""));
-        promtool("test", "rules", test.toString());
-    }
-
-    /** The recipe of the manual for a ruler that rejects the template function query. */
-    @Test
-    void theRulesWorkWithoutLookups() throws Exception {
-        String rules = Files.readString(Rules.FILE).replaceAll("(?m)^.*\\| query.*\n", "");
-        assertFalse(rules.replaceAll("(?m)^ *#.*", "").matches("(?s).*query.*"));
-        Files.writeString(directory.resolve("rules.yml"), rules);
-        Path test = Files.writeString(directory.resolve("test.yml"), """
-                rule_files: [rules.yml]
-                tests:
-                - input_series:
-                  - {series: 'kubepods_container_oom_last_timestamp_seconds{namespace="shop", pod="p", container="c", cause="container_limit"}', values: '60x5'}
-                  interval: 1m
-                  alert_rule_test:
-                  - alertname: KubepodsOom
-                    eval_time: 5m
-                    exp_alerts:
-                    - exp_labels: {namespace: shop, pod: p, cause: container_limit, severity: warning}
-                      exp_annotations:
-                        summary: Pod shop/p ran out of memory (container_limit).
-                        description: "OOMs in the last 15 minutes: at least 1. Raise limits.memory, or find out what fills the memory. Run: kubectl kubepods explain p -n shop"
-                        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#oom_killed
-                """);
-        promtool("test", "rules", test.toString());
-    }
-
-    /** Thanos Ruler and vmalert can add labels to what they record. */
-    @Test
-    void aFirstOomAlertsIfTheRulerAddsALabel() throws Exception {
-        Files.writeString(
-                directory.resolve("rules.yml"),
-                Files.readString(Rules.FILE)
-                        .replaceAll("(?m)^  - record: .*:kubepods_oom.*15m$", "$0\n    labels: {ruler: a}"));
-        Path test = Files.writeString(directory.resolve("test.yml"), """
-                rule_files: [rules.yml]
-                tests:
-                - input_series:
-                  - {series: 'kubepods_container_oom_last_timestamp_seconds{pod="p", container="c", cause="container_limit"}', values: '_ 60x5'}
-                  interval: 1m
-                  promql_expr_test:
-                  - expr: count by (alertname, ruler) (ALERTS)
-                    eval_time: 5m
-                    exp_samples: [{labels: '{alertname="KubepodsOom", ruler="a"}', value: 1}]
-                """);
         promtool("test", "rules", test.toString());
     }
 
@@ -141,7 +94,7 @@ class PrometheusRulesLiveTest {
     private RunningPrometheus prometheus(RunningJar jar) throws IOException {
         return new RunningPrometheus(directory, RunningPrometheus.EACH_SECOND + """
                 - {job_name: kubepods-exporter, static_configs: [{targets: ["127.0.0.1:%d"]}]}
-                rule_files: ["%s/kubepods-exporter.rules.yaml"]
+                rule_files: ["%s/*.rules.yaml"]
                 """.formatted(jar.port(), RULES));
     }
 
@@ -152,7 +105,8 @@ class PrometheusRulesLiveTest {
             prometheus.await(
                     "1", "count(count by (alertname) (ALERTS{alertname=\"KubepodsOom\", alertstate=\"firing\"}))");
             // On a busy machine, a scrape may time out and a tick may be late.
-            String aboutNode = "alertname=~\"Kubepods(Agent|Node).*\", alertname!~\"KubepodsAgent(Down|Lagging)\"";
+            String aboutNode =
+                    "alertname=~'Kubepods(Agent|NodeOom|NodeNear).*', alertname!='KubepodsAgentDown', problem!='lagging'";
             assertEquals("", prometheus.query("count(ALERTS{" + aboutNode + "})"));
             prometheus.assertNoScrapeFailed("");
             assertEquals(List.of(), prometheus.complaints());
@@ -164,16 +118,11 @@ class PrometheusRulesLiveTest {
         try (HundredPods node = new HundredPods(directory);
                 RunningJar jar = RunningJar.start(node.flags());
                 RunningPrometheus prometheus = prometheus(jar)) {
-            prometheus.await("1", "count(ALERTS{alertname=\"KubepodsThrottled\"})");
-            assertEquals(
-                    "1",
-                    prometheus.query("count(ALERTS{pod=\"pod-" + HundredPods.THROTTLED + "\", container=\"api\"})"));
-            // On a busy machine the agent may be late, which is an alert of its own.
-            String others = "ALERTS{alertname!~'KubepodsAgent.*'}";
-            // It waits longer, and ends when KubepodsThrottled fires.
-            String delay = "ALERTS{alertname='KubepodsThrottledTooLong', alertstate='pending', pod='pod-"
+            String ofPod = "ALERTS{alertname='KubepodsThrottleRatioHigh', container='api', pod='pod-"
                     + HundredPods.THROTTLED + "'}";
-            assertEquals("1", prometheus.query("count(" + others + " unless " + delay + ")"), "and nothing else");
+            prometheus.await("1", "count(" + ofPod + ")");
+            // On a busy machine the agent may be late, which is an alert of its own.
+            assertEquals("1", prometheus.query("count(ALERTS{alertname!~'KubepodsAgent.*'})"), "and nothing else");
             assertTrue(node.hasGoneOn());
             assertEquals(List.of(), prometheus.complaints());
         }

@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Gives a Prometheus the first minutes of the demo, in simulated time: scrapes of the profile lean, recorded series and ALERTS. */
 final class RecordedDemo {
@@ -67,13 +66,11 @@ final class RecordedDemo {
                 record(alert, SCRAPE_SECONDS, end, prometheus);
             }
         }
-        for (JsonNode group : new YAMLMapper().readTree(Rules.FILE).path("groups")) {
+        for (JsonNode group : Rules.groups(Rules.RECORDINGS)) {
             long interval = Duration.parse("PT" + group.path("interval").asString("30s"))
                     .toSeconds();
             for (JsonNode rule : group.path("rules")) {
-                if (rule.has("record")) {
-                    record(rule, interval, end, prometheus);
-                }
+                record(rule, interval, end, prometheus);
             }
         }
     }

@@ -54,7 +54,7 @@ record RecordedWeek(Path directory) {
     private String recorded(String metrics) throws IOException, InterruptedException {
         StringBuilder out = new StringBuilder();
         try (RunningPrometheus prometheus = load(metrics)) {
-            for (JsonNode rule : Rules.all()) {
+            for (JsonNode rule : Rules.all(Rules.RECORDINGS)) {
                 String name = rule.path("record").asString("");
                 if (!name.startsWith("workload")) {
                     continue;

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
-import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The queries of our rules and dashboards, as Prometheus and Grafana would run them. Times are in seconds. */
 final class ShippedQueries {
@@ -58,7 +57,8 @@ final class ShippedQueries {
 
     static ShippedQueries all() throws IOException, InterruptedException {
         ShippedQueries queries = new ShippedQueries();
-        new YAMLMapper().readTree(Rules.FILE).path("groups").forEach(queries::addGroup);
+        Rules.groups(Rules.RECORDINGS).forEach(queries::addGroup);
+        Rules.groups(Rules.WORKLOADS).forEach(queries::addGroup);
         for (Dashboard dashboard : Dashboard.all()) {
             queries.addDashboard(new ObjectMapper().readTree(read(null, "dashboards/" + dashboard.file())));
         }

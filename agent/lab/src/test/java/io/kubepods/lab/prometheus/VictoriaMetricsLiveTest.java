@@ -14,7 +14,6 @@ import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,23 +50,8 @@ class VictoriaMetricsLiveTest {
                                     .path("status")
                                     .asString());
                 }
-                assertThatAFirstOomCountsOnce(server);
             }
         }
-    }
-
-    /** Both series are new. One has an OOM that is too old for the alert. */
-    private void assertThatAFirstOomCountsOnce(RunningVictoriaMetrics server) throws IOException {
-        long now = System.currentTimeMillis();
-        String sample = "kubepods_container_oom_last_timestamp_seconds{pod=\"%s\",cause=\"container_limit\"} %d %d\n";
-        store(
-                server,
-                sample.formatted("new", now / 1_000 - 70, now - 60_000)
-                        + sample.formatted("old", now / 1_000 - 7_200, now - 60_000));
-        server.await("count(last_over_time(kubepods_container_oom_last_timestamp_seconds{pod=~'new|old'}[15m]))", 2);
-        JsonNode firing = server.query(Rules.expanded("KubepodsOom")).at("/data/result");
-        assertEquals(List.of("new"), firing.findValuesAsString("pod"));
-        assertEquals("1", firing.at("/0/value/1").asString());
     }
 
     @Test

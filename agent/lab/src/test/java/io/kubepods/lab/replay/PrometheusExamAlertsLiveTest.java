@@ -9,14 +9,15 @@ import io.kubepods.agent.metrics.Profile;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Rules;
+import io.kubepods.diagnosis.Alert;
 import io.kubepods.lab.alerts.RunningAlertmanager;
 import io.kubepods.lab.alerts.SimulatedRuler;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,21 +28,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** Compares the portable alerts with the classic ones, and those by workload with the portable ones, on each wave of the exam. A trouble has a namespace of its own. */
+/** Runs the alerts on each wave of the exam, and sends them to a real Alertmanager. A trouble has a namespace of its own. */
 class PrometheusExamAlertsLiveTest {
-    private static final String PORTABLE =
-            "min by (namespace) (" + SimulatedRuler.firing("min", "alert!='', form=''") + ")";
+    /** When the agent has first asked for each message. */
+    private static final String WANTED =
+            "min by (namespace, alert) (min_over_time(timestamp(kubepods_alert{muted_by=''})[1d:30s]))";
 
-    private static final String WANTED = "min by (namespace, alertname) ("
-            + SimulatedRuler.firing("min", "alert!~'|node_oom_victim', muted_by='', form=''") + ")";
-    private static final String BY_WORKLOAD =
-            "min by (namespace, alertname) (" + SimulatedRuler.firing("min", "form='workload'") + ")";
-
-    /** The exam deletes this pod before its second kill is scraped. Only a classic alert begins for a deleted pod. */
-    private static final String DELETED = "throttled-until-probe-fails";
-
-    /** The classic alert takes this pod for a victim at once. The agent first looks for a culprit, which takes longer. */
-    private static final String CULPRIT = "resized-after-throttling";
+    private static final String FIRED = "min by (namespace, alert) (" + SimulatedRuler.firing("min", "alert!=''") + ")";
 
     /**
      * These waves keep the exam's one CPU busy, so alerts about waits for it are true. In the first, about twelve pods are delayed for half an hour, and
@@ -51,10 +44,6 @@ class PrometheusExamAlertsLiveTest {
     private static final Map<String, String> CROWDED_WAVES = Map.of(
             "slow-healthy.zip", ".*/(node_)?cpu_contention",
             "slow-healthy-aside.zip", "/node_cpu_contention|haproxy-reloads/cpu_contention");
-
-    private static final String CLASSIC = "min by (namespace) ("
-            + SimulatedRuler.firing("min", "alert='', severity!='info', namespace!~'" + DELETED + "|" + CULPRIT + "'")
-            + ")";
 
     /** Twins and healthy programs that have real trouble in their recordings. */
     private static final Set<String> HARMED = Set.of(
@@ -66,7 +55,7 @@ class PrometheusExamAlertsLiveTest {
     /** The messages about one trouble. A loop begins with one kill, and its escalation is a message too. */
     private static final String MESSAGES = "(\\w+(\\+\\w+)*|oom, oom\\+oom_loop), resolved";
 
-    /** The range of the rules, in scrapes. */
+    /** The shortest range of the rules, in scrapes. */
     private static final int RANGE = 10;
 
     @TempDir
@@ -79,12 +68,9 @@ class PrometheusExamAlertsLiveTest {
     @ParameterizedTest
     @MethodSource("waves")
     void eachTroubleAlertsOnceAndNoLater(Recording wave) throws Exception {
-        Path byWorkload = Files.writeString(
-                directory.resolve("workloads.yaml"),
-                Files.readString(Rules.WORKLOADS).replace("labels: {", "labels: {form: workload, "));
-        SimulatedRuler ruler = new SimulatedRuler(Rules.FILE, Rules.PORTABLE, byWorkload);
+        SimulatedRuler ruler = new SimulatedRuler(Rules.WORKLOADS);
         List<List<Sample>> scrapes = new ArrayList<>();
-        MetricSettings settings = new MetricSettings(Map.of(), Profile.of("alerts", List.of()), Set.of());
+        MetricSettings settings = new MetricSettings(Map.of(), Profile.of("verdicts", List.of()), Set.of());
         Replay.watch(wave, directory, (plain, now) -> {
             List<Sample> samples =
                     ruler.scrapeIfDue(new NodeMetrics(Diagnosed.of(plain.agent.sampler()), settings), now);
@@ -101,8 +87,7 @@ class PrometheusExamAlertsLiveTest {
             assertTrue(!isHealthy || isCrowded || HARMED.contains(namespace), namespace + " has got " + messages);
             assertTrue(String.join(", ", messages).matches(MESSAGES), namespace + " has got " + messages);
         });
-        ruler.expect("%1$s unless %2$s <= %1$s".formatted(CLASSIC, PORTABLE));
-        ruler.expect("%1$s unless %2$s <= %1$s".formatted(WANTED, BY_WORKLOAD));
+        ruler.expect("%1$s unless %2$s <= %1$s".formatted(WANTED, FIRED));
         ruler.check(directory);
     }
 
@@ -112,7 +97,6 @@ class PrometheusExamAlertsLiveTest {
      */
     private Map<String, List<String>> deliver(List<List<Sample>> scrapes) throws IOException, InterruptedException {
         Map<String, List<String>> messages = new TreeMap<>();
-        List<JsonNode> rules = Rules.all(Rules.PORTABLE);
         try (RunningAlertmanager alertmanager =
                 new RunningAlertmanager(directory, RunningAlertmanager.STACK, "200ms", "200ms", "12h")) {
             Set<Map<String, String>> before = Set.of();
@@ -120,7 +104,7 @@ class PrometheusExamAlertsLiveTest {
                 Set<Map<String, String>> firing =
                         scrapes.subList(Math.max(0, end - RANGE), Math.min(end, scrapes.size())).stream()
                                 .flatMap(List::stream)
-                                .map(sample -> alert(sample, rules))
+                                .map(PrometheusExamAlertsLiveTest::alert)
                                 .collect(Collectors.toSet());
                 Set<Map<String, String>> begun = without(firing, before);
                 Set<Map<String, String>> resolved = without(before, firing);
@@ -145,14 +129,12 @@ class PrometheusExamAlertsLiveTest {
         return all.stream().filter(each -> !others.contains(each)).collect(Collectors.toSet());
     }
 
-    private static Map<String, String> alert(Sample sample, List<JsonNode> rules) {
-        JsonNode rule = rules.stream()
-                .filter(each -> each.path("expr").asString().contains("\"" + sample.label("alert") + "\""))
-                .findFirst()
-                .orElseThrow();
+    /** Each series is an alert here, also a muted one. The rules only join and leave out series, so they send fewer messages. */
+    private static Map<String, String> alert(Sample sample) {
         Map<String, String> labels = new HashMap<>(sample.labels());
-        labels.put("alertname", rule.path("alert").asString());
-        labels.put("severity", rule.at("/labels/severity").asString());
+        labels.put(
+                "alertname",
+                Alert.valueOf(sample.label("alert").toUpperCase(Locale.ROOT)).ruleName());
         return labels;
     }
 

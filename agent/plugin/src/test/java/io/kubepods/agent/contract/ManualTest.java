@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Everything that the manual names must exist: links, commands, flags, chart values, metrics, scripts and tests. */
 class ManualTest {
@@ -42,7 +43,7 @@ class ManualTest {
             "--(set|set-string|values|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64|build-arg)");
 
     private static final Map<String, Set<String>> HELP = new ConcurrentHashMap<>();
-    private static final JsonNode VALUES = ChartValues.defaults();
+    private static final JsonNode VALUES = YAMLMapper.shared().readTree(text("deploy/chart/values.yaml"));
     private static final String POMS = text("pom.xml") + text("agent/pom.xml") + text("agent/jar/pom.xml");
     private static final String METRICS = text("docs/metrics.md");
 

@@ -50,9 +50,8 @@ public final class Table<T> {
 
     /** Returns an example event for a counter, with labels and a time. */
     public interface Exemplars<T> {
-        /** @param labelValue the value of the family's first label */
         @Nullable
-        Exemplar of(T subject, String labelValue);
+        Exemplar of(T subject);
     }
 
     /** True if the scrape wants any of the families. */
@@ -74,7 +73,7 @@ public final class Table<T> {
         collect(subjects, null, scrape);
     }
 
-    /** @param exemplars for counters with a label; null for none */
+    /** @param exemplars for counters; null for none */
     public void collect(List<T> subjects, @Nullable Exemplars<T> exemplars, Scrape scrape) {
         if (families.isEmpty()) {
             return;
@@ -111,10 +110,7 @@ public final class Table<T> {
             if (family.histogram() != null) {
                 addHistograms(family.histogram(), subjects, format, grid.values);
             } else {
-                boolean hasExemplars = exemplars != null
-                        && format != Format.TEXT
-                        && family.type() == Family.Type.COUNTER
-                        && !family.labels().isEmpty();
+                boolean hasExemplars = format != Format.TEXT && family.type() == Family.Type.COUNTER;
                 addPoints(family.points(), subjects, hasExemplars ? exemplars : null, grid.values);
             }
         }
@@ -129,9 +125,7 @@ public final class Table<T> {
             for (int column = 0; column < columns; column++) {
                 Family.Point<T> point = points.get(column);
                 to.add(point.value().applyAsDouble(subject));
-                Exemplar exemplar = exemplars == null
-                        ? null
-                        : exemplars.of(subject, point.labelValues().get(0));
+                Exemplar exemplar = exemplars == null ? null : exemplars.of(subject);
                 if (exemplar != null) {
                     to.setExemplar(exemplar);
                 }

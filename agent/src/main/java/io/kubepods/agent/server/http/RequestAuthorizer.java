@@ -22,10 +22,11 @@ final class RequestAuthorizer {
     private static final Decision TOO_MANY =
             new Decision(Response.text(429, "Too many requests: the web config file limits their rate."));
     private static final Decision BUSY = new Decision(Router.BUSY);
-    private static final Decision NOT_LOOPBACK = new Decision(Response.text(
-            403,
-            "This agent serves pages and JSON only on 127.0.0.1 and ::1 (--web.private-reports), so use kubectl kubepods or"
-                    + " kubectl port-forward."));
+    private static final Decision NOT_LOOPBACK = new Decision(
+            Response.text(
+                    403,
+                    "This agent serves pages and JSON only on 127.0.0.1 and ::1, so use kubectl kubepods or kubectl port-forward."
+                            + " To serve them to all clients, set --web.private-reports=false, or web.privateReports=false in the chart."));
     private static final int MAX_PENDING_PER_CLIENT = 8;
 
     private final ServerSecurity security;

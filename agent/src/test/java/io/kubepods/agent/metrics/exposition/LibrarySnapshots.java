@@ -38,7 +38,7 @@ final class LibrarySnapshots {
                 all.add(new Series(
                         point.value().applyAsDouble(subject),
                         labels.merge(Labels.of(family.labels(), values)),
-                        values.isEmpty() ? null : exemplars.of(subject, values.get(0))));
+                        exemplars.of(subject)));
             }
             TickHistogram histogram =
                     family.histogram() == null ? null : family.histogram().apply(subject);

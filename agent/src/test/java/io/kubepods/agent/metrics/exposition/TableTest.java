@@ -46,7 +46,7 @@ class TableTest {
     private static final TickHistogram HISTOGRAM = histogram(0, 0, 0.3, 0.3, 0.95, 1);
 
     private static final Table.Exemplars<Labels> EXEMPLARS =
-            (subject, label) -> label.equals("2") ? exemplar("a \"b\"\\\n") : null;
+            subject -> subject.equals(TableTest.POD) ? exemplar("a \"b\"\\\n") : null;
 
     private static TickHistogram histogram(double... ratios) {
         TickHistogram histogram = new TickHistogram();

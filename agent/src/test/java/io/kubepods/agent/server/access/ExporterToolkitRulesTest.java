@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The rules that the sample files of Prometheus' exporter-toolkit test, with samples of our own. Differences: cipher suites are not checked
- * for HTTP/2, and a {@code tls_server_config} without a certificate is an error instead of no TLS.
+ * for HTTP/2, a {@code tls_server_config} without a certificate is an error instead of no TLS, and so are settings that let strangers' certificates pass.
  */
 class ExporterToolkitRulesTest {
     private static final String USERS =
@@ -64,7 +64,12 @@ class ExporterToolkitRulesTest {
             tls_server_config: {cert_file: DIR/none, key_file: DIR/server.key} | does not exist
             tls_server_config: {cert_file: DIR/server.crt, key_file: DIR/none} | does not exist
             tls_server_config: {cert_file: DIR/none, key_file: DIR/none}      | does not exist
-            tls_server_config: {SERVER, client_ca_file: /dev/null}               | no effect without client_auth_type
+            tls_server_config: {SERVER, client_ca_file: /dev/null}               | no effect with client_auth_type NoClientCert
+            tls_server_config: {SERVER, client_auth_type: RequireClientCert, client_ca_file: DIR/self-signed.crt} | so set RequireAndVerifyClientCert
+            tls_server_config: {SERVER, client_auth_type: RequireAnyClientCert, client_ca_file: DIR/self-signed.crt} | so set RequireAndVerifyClientCert
+            tls_server_config: {SERVER, client_auth_type: RequestClientCert, client_ca_file: DIR/self-signed.crt} | so set RequireAndVerifyClientCert
+            tls_server_config: {SERVER, client_auth_type: RequireAndVerifyClientCert} | so set client_ca_file or client_allowed_sans
+            tls_server_config: {SERVER, client_auth_type: VerifyClientCertIfGiven} | so set client_ca_file or client_allowed_sans
             tls_server_config: {SERVER, client_auth_type: VerifyClientCertIfGiven, client_ca_file: DIR/none} | does not exist
             tls_server_config: {SERVER, cipher_suites: [TLS_AES_128_GCM_SHA2048]} | no cipher suite
             tls_server_config: {SERVER, curve_preferences: [CurveP257]}          | but found CurveP257
@@ -90,9 +95,9 @@ class ExporterToolkitRulesTest {
             ''                                                                    | http                   | 200
             ''                                                                    | https                  | none
             tls_server_config: {SERVER}                                              | http                   | none
-            tls_server_config: {SERVER, client_auth_type: VerifyClientCertIfGiven}   | https                  | 200
-            tls_server_config: {SERVER, client_auth_type: RequireAndVerifyClientCert} | https                 | none
-            tls_server_config: {SERVER, client_auth_type: RequireAndVerifyClientCert} | https client          | none
+            tls_server_config: {SERVER, client_auth_type: VerifyClientCertIfGiven, client_allowed_sans: [a]} | https                  | 200
+            tls_server_config: {SERVER, client_auth_type: RequireAndVerifyClientCert, client_allowed_sans: [prometheus.monitoring]} | https                 | none
+            tls_server_config: {SERVER, client_auth_type: RequireAndVerifyClientCert, client_allowed_sans: [prometheus.monitoring]} | https client          | none
             tls_server_config: {SERVER}                                              | https TLSv1.1          | none
             tls_server_config: {SERVER, cipher_suites: [TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384, TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256, TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256, TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384, TLS_CHACHA20_POLY1305_SHA256, TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA, TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA, TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA, TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA]} | https | 200
             tls_server_config: {SERVER, max_version: TLS12, cipher_suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384]} | https TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 | 200

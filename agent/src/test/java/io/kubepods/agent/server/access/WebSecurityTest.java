@@ -220,7 +220,7 @@ class WebSecurityTest {
                         "line 4, tls_server_config.client_auth_type: expected NoClientCert, RequestClientCert, RequireAnyClientCert, VerifyClientCertIfGiven or RequireAndVerifyClientCert, but found Always"),
                 arguments(
                         TLS + "  client_ca_file: authority.crt",
-                        "line 4, tls_server_config.client_ca_file: it has no effect without client_auth_type"),
+                        "line 4, tls_server_config.client_ca_file: it has no effect with client_auth_type NoClientCert, so set RequireAndVerifyClientCert"),
                 arguments(
                         TLS + "  client_allowed_sans: [a]",
                         "line 4, tls_server_config.client_allowed_sans: it needs client_auth_type RequireAndVerifyClientCert"),

@@ -82,14 +82,16 @@ class SharedAgentTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void metricsNameKilledProcessesOnlyIfReportsAreOpen(boolean isPrivate) throws IOException {
-        assertEquals(0, run(Map.of(), "--demo --web.listen-address=127.0.0.1:0" + (isPrivate ? " " + PRIVATE : "")));
+        assertEquals(
+                0,
+                run(Map.of(), "--demo --web.listen-address=127.0.0.1:0" + (isPrivate ? "" : " " + PRIVATE + "=false")));
         try (Wire wire =
                 connect("127.0.0.1", "127.0.0.1", agents.get(0).address().getPort())) {
             String metrics = wire.send(
                             "GET /metrics HTTP/1.1\nHost: localhost\nAccept: application/openmetrics-text\n\n")
                     .read()
                     .body();
-            assertTrue(metrics.contains("kubepods_container_oom_incidents_total{"));
+            assertTrue(metrics.contains("kubepods_ooms_total{"));
             assertEquals(!isPrivate, metrics.contains(" # {command="));
         }
     }
@@ -127,7 +129,7 @@ class SharedAgentTest {
     })
     void privateReportsAreForLoopbackOnly(String from, String to, boolean getsReports) throws IOException {
         assumeTrue(!to.equals("::1") || NetworkInterface.getByInetAddress(InetAddress.getByName(to)) != null);
-        int port = start(Map.of(), PRIVATE + " --web.listen-address=:0");
+        int port = start(Map.of(), "--web.listen-address=:0");
         try (Wire wire = connect(from, to, port)) {
             for (String path : agents.get(0).paths()) {
                 Wire.Reply reply = wire.send("GET " + path + "?pod=order-api&name=order-api HTTP/1.1\nHost: localhost\n"
@@ -135,7 +137,7 @@ class SharedAgentTest {
                         .read();
                 if (!getsReports && !OPEN.contains(path)) {
                     assertEquals(403, reply.status(), path);
-                    assertTrue(reply.body().matches(".*" + PRIVATE + ".*kubectl kubepods.*\\.\n"), reply.body());
+                    assertTrue(reply.body().matches(".*kubectl kubepods.*" + PRIVATE + "=false.*\\.\n"), reply.body());
                 } else if (!path.equals("/readyz") || reply.status() != 503) { // before the first tick
                     assertEquals(200, reply.status(), path);
                 }
@@ -145,7 +147,8 @@ class SharedAgentTest {
 
     @ParameterizedTest
     @CsvSource({
-        ", /api/v1/oom, 200",
+        ", /api/v1/oom, 403",
+        "false, /api/v1/oom, 200",
         "true, /api/v1/oom, 403",
         "true, /api/v1/%6fom, 403",
         "true, http://localhost/, 403",
@@ -162,13 +165,13 @@ class SharedAgentTest {
 
     @Test
     void localCommandsGetPrivateReports() {
-        int port = start(Map.of(), PRIVATE + " --web.listen-address=:0");
+        int port = start(Map.of(), "--web.listen-address=:0");
         for (String host : List.of("", "0.0.0.0", "[::]", "localhost")) {
             assertEquals(0, run(Map.of(), "top --once --web.listen-address=" + host + ":" + port), host);
         }
 
         assertEquals(1, run(Map.of(), "top --once --web.listen-address=127.0.0.2:" + port));
-        assertTrue(output.toString(UTF_8).endsWith("kubectl port-forward.\n"), output.toString(UTF_8));
+        assertTrue(output.toString(UTF_8).contains("kubectl port-forward."), output.toString(UTF_8));
     }
 
     @Test

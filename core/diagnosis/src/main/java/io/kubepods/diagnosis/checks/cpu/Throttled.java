@@ -23,7 +23,7 @@ public final class Throttled implements Check {
 
     private static final double OFTEN = 0.05;
 
-    /** From this share of periods on, throttling counts as steady. The classic alerts use the same value. */
+    /** From this share of periods on, throttling counts as steady. */
     private static final double MOSTLY = 0.25;
 
     private static final double BURST = 0.5;

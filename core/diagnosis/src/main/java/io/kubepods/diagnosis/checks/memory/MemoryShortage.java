@@ -31,7 +31,7 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
         UNKNOWN
     }
 
-    /** A container counts as waiting from this share of the time on. The classic alert KubepodsReclaiming has the same threshold. */
+    /** A container counts as waiting from this share of the time on. */
     private static final double MUCH_WAITING = 0.05;
 
     private static final double MOSTLY_WAITING = 0.5;

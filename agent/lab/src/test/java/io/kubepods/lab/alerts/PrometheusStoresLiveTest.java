@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** The real agent in simulated time, and promtool with the rules of each kind of store. Minutes count from the start of the trouble. */
-class PrometheusPortableLiveTest {
+class PrometheusStoresLiveTest {
     private static final int MINUTE = 60;
     private static final int CALM = 6 * MINUTE;
 
@@ -32,7 +32,7 @@ class PrometheusPortableLiveTest {
     }
 
     private void play(Store store, Trouble trouble) throws IOException {
-        play(store, Rules.PORTABLE, "verdicts", trouble);
+        play(store, Rules.WORKLOADS, "verdicts", trouble);
     }
 
     private void play(Store store, Path rules, String profile, Trouble trouble) throws IOException {
@@ -40,7 +40,7 @@ class PrometheusPortableLiveTest {
             TestPod pod = node.run("shop", "api-0");
             node.pass(CALM);
             trouble.happen(node, pod);
-            node.pass(50 * MINUTE);
+            node.pass(70 * MINUTE);
             ruler = new SimulatedRuler(store, rules);
             node.scrapes.forEach(each -> ruler.add(each, node.start));
         }
@@ -63,7 +63,7 @@ class PrometheusPortableLiveTest {
 
     @ParameterizedTest
     @EnumSource
-    void anOomKillAlertsForAQuarterOfAnHourDespiteARestart(Store store) throws Exception {
+    void anOomKillAlertsForFortyMinutesDespiteARestart(Store store) throws Exception {
         play(store, (node, pod) -> {
             node.repeat(1, 3 * MINUTE, pod::oomKill);
             node.agent.stop();
@@ -71,7 +71,7 @@ class PrometheusPortableLiveTest {
             node.startAgent();
         });
 
-        expectOnce("Oom", 0, 15);
+        expectOnce("Oom", 0, 40);
         expectOnly("Oom");
     }
 
@@ -97,7 +97,7 @@ class PrometheusPortableLiveTest {
     void aLongDelayEveryNineMinutesAlertsFromTheFifthTime(Store store) throws Exception {
         play(store, (node, pod) -> node.repeat(7, 9 * MINUTE, () -> pod.throttle(14)));
 
-        expectOnce("ThrottledTooLong", 36, 81);
+        expectOnce("ThrottledTooLong", 36, 106);
         expectOnly("ThrottledTooLong");
     }
 
@@ -115,7 +115,7 @@ class PrometheusPortableLiveTest {
         });
 
         expectOnce("OomLoop", 8, 31);
-        expectOnce("ThrottledTooLong", 9, 33);
+        expectOnce("ThrottledTooLong", 9, 58);
         expectOnly("Oom|OomLoop|ThrottledTooLong");
     }
 
@@ -184,21 +184,21 @@ class PrometheusPortableLiveTest {
         });
         expectOnce("ThrottleRatioHigh", 15, 26);
         expectOnce("OomKill", 21, 28);
-        ruler.expect("ALERTS{container!='', alertname='KubepodsOomKill'} offset 45m");
+        ruler.expect("ALERTS{container!='', alertname='KubepodsOomKill'} offset 65m");
         ruler.check(directory);
     }
 
     @Test
-    void theClassicAlertsFireIfTheRulerAddsALabel() throws Exception {
-        play(Store.ADDS_LABEL, Rules.FILE, "alerts", (node, pod) -> {
+    void alertsKeepALabelThatTheRulerAdds() throws Exception {
+        play(Store.ADDS_LABEL, (node, pod) -> {
             pod.use(250);
             node.repeat(20 * MINUTE, 1, () -> pod.throttle(10));
         });
 
         ruler.expect(
                 "count by (alertname, ruler) ("
-                        + SimulatedRuler.firing("min", "alertname=~'Kubepods(Throttled|MemoryNearLimit)'") + ")",
-                "{alertname='KubepodsThrottled', ruler='a'}",
+                        + SimulatedRuler.firing("min", "alertname=~'Kubepods(ThrottledTooLong|MemoryNearLimit)'") + ")",
+                "{alertname='KubepodsThrottledTooLong', ruler='a'}",
                 "{alertname='KubepodsMemoryNearLimit', ruler='a'}");
         ruler.check(directory);
     }

@@ -13,28 +13,21 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A node as plain files, with Deployments whose replicas are all throttled. */
-final class ThrottledReplicas implements AutoCloseable {
+/** A node as plain files, with Deployments whose replicas can be OOM-killed. */
+final class KilledReplicas {
     static final int REPLICAS = 10;
 
     private final PlainNode node;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final Map<String, List<Integer>> deployments = new HashMap<>();
     private final Map<Integer, String> pods = new HashMap<>();
     private int created;
-    private long seconds;
 
-    @SuppressWarnings("FutureReturnValueIgnored") // without the task, no alert fires
-    ThrottledReplicas(Path directory) throws IOException {
+    KilledReplicas(Path directory) throws IOException {
         node = PlainNode.withKubepods(directory.resolve("node"));
         Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\n");
-        clock.scheduleAtFixedRate(this::second, 0, 1, TimeUnit.SECONDS);
     }
 
     String[] flags(String... more) {
@@ -42,7 +35,7 @@ final class ThrottledReplicas implements AutoCloseable {
     }
 
     /** Replaces all pods of the Deployment. */
-    synchronized void rollOut(String name, String hash, String team, String accepted) throws IOException {
+    void rollOut(String name, String hash, String team, String accepted) throws IOException {
         for (int old : deployments.getOrDefault(name, List.of())) {
             pods.remove(old);
             node.remove(podPath(old));
@@ -53,29 +46,26 @@ final class ThrottledReplicas implements AutoCloseable {
         deployments.put(name, replicas);
         for (int pod : replicas) {
             node.add(uid(pod), id(pod));
-            node.write(containerPath(pod, pod), "cpu.max", "20000 100000\n");
+            node.writeEvents(podPath(pod));
+            node.writeEvents(containerPath(pod, pod));
+            node.write(containerPath(pod, pod), "memory.max", (256 << 20) + "\n");
             pods.put(pod, """
                     {"apiVersion": "v1", "kind": "Pod",
                      "metadata": {"namespace": "shop", "name": "%1$s-%2$s-%3$d", "uid": "%4$s",
                        "labels": {"team": "%5$s", "pod-template-hash": "%2$s"}, "annotations": {"kubepods-exporter/accept": "%6$s"},
                        "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "%1$s-%2$s", "controller": true}]},
-                     "spec": {"containers": [{"name": "main", "resources": {"limits": {"cpu": "200m"}}}]},
-                     "status": {"containerStatuses": [{"name": "main", "containerID": "containerd://%7$s"}]}}
+                     "spec": {"containers": [{"name": "main", "resources": {"limits": {"memory": "256Mi"}}}]},
+                     "status": {"containerStatuses": [{"name": "main", "containerID": "containerd://%7$s", "state": {"running": {}}}]}}
                     """.formatted(name, hash, pod, uid(pod), team, accepted, id(pod)));
         }
         node.writePods(pods.values().stream(), Instant.now());
     }
 
-    /** Counts a minute of work, so that the rates over five minutes soon pass their thresholds. */
-    private synchronized void second() {
-        seconds += 60;
-        String stat = PlainNode.cpuStat(seconds * 200_000, seconds * 10, seconds * 9, seconds * 700_000);
-        pods.keySet().forEach(pod -> node.write(containerPath(pod, pod), "cpu.stat", stat));
-    }
-
-    @Override
-    public synchronized void close() {
-        clock.shutdownNow();
-        pods.clear();
+    /** Kills a process in each replica. */
+    void kill(String name) {
+        for (int pod : deployments.getOrDefault(name, List.of())) {
+            node.count(containerPath(pod, pod), PlainNode.Event.OOM, 1);
+            node.count(containerPath(pod, pod), PlainNode.Event.OOM_KILL, 1);
+        }
     }
 }
