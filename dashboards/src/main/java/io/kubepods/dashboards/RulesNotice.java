@@ -5,7 +5,6 @@ import static io.kubepods.dashboards.Mapping.text;
 
 /** Stands beside panels that read recorded series. Without it, missing rules would look like a cluster without problems. */
 final class RulesNotice {
-    /** A series that the rules of earlier versions lack. */
     private static final String RECORDED = "namespace:kubepods_memory_working_set_bytes:sum{cluster=~\"$cluster\"}";
 
     private RulesNotice() {}
@@ -15,13 +14,13 @@ final class RulesNotice {
         String query = "group(%1$s) + group(last_over_time(%1$s[1h] offset $__range))\nor group(%1$s) or vector(0)";
         Tile state = Tile.of("", Unit.NUMBER, query.formatted(RECORDED))
                 .texts(object(
-                        "0", text(Tile.RED, "Missing or old. See the description"),
+                        "0", text(Tile.RED, "Missing. See the description"),
                         "1", text(Tile.ORANGE, "Younger than the time range"),
                         "2", text("Installed")));
         return Stat.of(
                         "Recording rules",
                         needs
-                                + " The chart installs them with `prometheusRule.enabled=true`. [The manual](https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#recorded-series)"
+                                + " The chart installs them if the cluster has the Prometheus Operator. [The manual](https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#recorded-series)"
                                 + " says how to compute their history.",
                         state)
                 .ifEmpty(EmptyText.LEAN);

@@ -118,7 +118,8 @@ class OverviewCommandTest {
                         "/api/v1/node",
                         "{time: '" + endedAt + "', memory: {}}",
                         "/api/v1/explain",
-                        "{namespace: shop, pod: search-0, uid: u, resize: none, qos: {}, listening: ['"
+                        "{time: '" + endedAt
+                                + "', namespace: shop, pod: search-0, uid: u, resize: none, qos: {}, listening: ['"
                                 + listening.replace(" ", "', '") + "']}"));
         cluster.run("explain").exits(0).has(words);
     }

@@ -46,7 +46,7 @@ public record Config(
             this(listenAddress, telemetryPath, configFile, kubernetesAuth, false);
         }
 
-        /** True if the agent serves something else than its own metrics at this path, or may do so in a later version. */
+        /** True if the agent serves something else than its own metrics at this path. All of /api/ is reserved. */
         public static boolean isTaken(String path) {
             return Set.of(CADVISOR_PATH, LIVENESS_PATH, READINESS_PATH).contains(path)
                     || Routes.PAGES.contains(path)

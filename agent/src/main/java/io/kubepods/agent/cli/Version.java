@@ -11,7 +11,7 @@ public final class Version {
     public static final String COMMIT =
             Objects.requireNonNullElse(Version.class.getPackage().getSpecificationVersion(), "");
 
-    /** As in 0.1.0+6b058f06. */
+    /** As in 0.1.0+0a1b2c3d. */
     public static final String BUILD = COMMIT.isEmpty() ? NUMBER : NUMBER + "+" + COMMIT;
 
     private Version() {}

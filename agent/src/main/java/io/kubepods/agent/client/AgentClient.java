@@ -74,7 +74,7 @@ public final class AgentClient {
                 throw new IOException(envelope.error());
             }
             if (envelope != null && envelope.containers() != null) {
-                return AgentAnswer.read(reply, type).required();
+                return AgentAnswer.read(reply, type);
             }
         } catch (JacksonException e) {
             // another server

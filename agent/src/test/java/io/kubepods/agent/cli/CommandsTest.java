@@ -211,32 +211,6 @@ class CommandsTest {
     }
 
     @Test
-    void aFlagThatAnEarlierVersionHad() {
-        Map<String, String> former = Map.of(
-                "--state.dir", "is called --state.file now", "--path.rootfs", "is not needed any more; leave it out");
-        for (String argument : List.of("--state.dir=/a=b", "--state.dir")) {
-            assertEquals(
-                    "kubepods-exporter: --state.dir is called --state.file now.\n",
-                    errorsOf(former, Map.of(), "snapshot", argument));
-        }
-        assertEquals(
-                "kubepods-exporter: --path.rootfs is not needed any more; leave it out.\n",
-                errorsOf(former, Map.of(), "--path.rootfs", "/host"));
-        assertEquals(
-                "kubepods-exporter: KUBEPODS_STATE_DIR sets --state.dir, which is called --state.file now.\n",
-                errorsOf(former, Map.of("KUBEPODS_STATE_DIR", "/a"), node()));
-    }
-
-    private String errorsOf(Map<String, String> formerFlags, Map<String, String> environment, String... arguments) {
-        errors.reset();
-        PrintStream to = new PrintStream(errors, true, UTF_8);
-        assertEquals(
-                1,
-                Commands.run(new Main(), arguments, environment, formerFlags, new PrintStream(out, true, UTF_8), to));
-        return errors.toString(UTF_8);
-    }
-
-    @Test
     void aFlagWithAWrongValue() {
         complains(
                 "Invalid value for option '--log.level': expected debug, info, warn or error, but was 'loud'. See"

@@ -11,7 +11,7 @@ public final class FullHelp {
 
     /** @param command "" for none */
     public static String of(String command) {
-        CommandLine main = Commands.parser(new Main(), Map.of(), Map.of(), System.out, System.err);
+        CommandLine main = Commands.parser(new Main(), Map.of(), System.out, System.err);
         CommandLine named = command.isEmpty() ? main : main.getSubcommands().get(command);
         return Objects.requireNonNull(named, command).getUsageMessage(CommandLine.Help.Ansi.OFF);
     }

@@ -52,15 +52,18 @@ class GrowthFileTest {
         assertEquals(3_750, (double) trend.seconds(), 20);
     }
 
-    /** The code of 91f658b8 wrote the file after the same hour. It must not be regenerated. */
+    /** The frozen file was written after the same hour. */
     @Test
-    void theHistoryOfAReleasedAgentIsContinued() throws IOException {
+    void aFrozenHistoryIsContinued() throws IOException {
         runAgent(3_600);
         Trend expected = runAgent(30);
         assertNotNull(expected);
         String continued = Files.readString(file);
 
-        Files.copy(Path.of("src/test/resources/state/91f658b8.json.growth"), file, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(
+                Path.of("src/test/resources/state/format-1/steady-leak.growth"),
+                file,
+                StandardCopyOption.REPLACE_EXISTING);
         second = 3_600;
         assertEquals(expected, runAgent(30));
         assertEquals(continued, Files.readString(file));

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -62,6 +63,12 @@ class StateWriterTest {
     }
 
     private byte[] read() throws IOException {
+        ChangeLog.Applied applied = apply();
+        assertFalse(applied.isDamaged());
+        return applied.json();
+    }
+
+    private ChangeLog.Applied apply() throws IOException {
         return new ChangeLog(file).applyTo(Files.readAllBytes(file));
     }
 
@@ -97,12 +104,29 @@ class StateWriterTest {
             byte[] damaged = whole.clone();
             damaged[at] = (byte) ~damaged[at];
             Files.write(log, damaged);
-            assertArrayEquals(before, read());
+            assertArrayEquals(before, apply().json());
         }
     }
 
     @Test
-    void theFileOfAnOlderAgentWinsOverALeftoverLog() throws IOException {
+    void damageBeforeALaterEntryIsNoticed() throws IOException {
+        saveUntilTheLogIsUsed();
+        saveNewRecord();
+        int lastEntry = (int) Files.size(log);
+        saveNewRecord();
+        byte[] whole = Files.readAllBytes(log);
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+        for (int at = 0; at < lastEntry - 8; at += at < 40 ? 1 : 997) {
+            byte[] damaged = whole.clone();
+            damaged[at] ^= 1;
+            Files.write(log, damaged);
+            assertTrue(apply().isDamaged(), "byte " + at);
+        }
+    }
+
+    @Test
+    void aNewerFileWinsOverALeftoverLog() throws IOException {
         saveUntilTheLogIsUsed();
         Files.writeString(file, "{}");
         assertEquals("{}", new String(read(), UTF_8));

@@ -8,7 +8,6 @@ import io.kubepods.agent.termination.TenantNode.TenantPod;
 import io.kubepods.ends.termination.Termination;
 import io.kubepods.ends.termination.TerminationCause;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,8 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The wall clock is set after ci/loop has crashed eight times. */
 @Tag("any-jdk")
@@ -110,18 +107,5 @@ class ClockJumpTest extends TenantNode {
         assertEquals(
                 List.of(TerminationCause.ERROR, TerminationCause.OOM),
                 ends("bank").stream().map(Termination::cause).toList());
-    }
-
-    @Test
-    void anOlderVersionsLimitHidesOnlyEndsFromBeforeTheStart() throws IOException {
-        stopAgent();
-        ObjectNode state = (ObjectNode) JsonMapper.shared().readTree(stateFile);
-        ObjectNode ends = state.withObjectProperty("terminations").retain("counts");
-        ends.put("forgottenUntil", now().toString()).putArray("records");
-        Files.writeString(stateFile, state.toString());
-        setClock(Duration.ofHours(-1));
-        resumeAgent();
-        db.crash(1);
-        assertCounted(8, 1);
     }
 }

@@ -165,22 +165,6 @@ class KillMessagesTest extends EndsNode {
         assertEquals(Set.of(), values);
     }
 
-    /** Agents up to a565b302 have saved these alerts without a value. */
-    @Test
-    void anAlertWithoutAValueKeepsItsLabelsInAnUpgrade() throws IOException {
-        killBoth(5, "Error");
-        agent.stop();
-        Files.writeString(
-                stateFile, Files.readString(stateFile).replaceAll("(\"(recommended|toOldLimit)\":\")[^\"]+", "$1"));
-        alerts.clear();
-        values.clear();
-        startAgent();
-        scrapeFor(90);
-
-        assertEquals(Set.of("main container_limit 1Gi", "cache container_limit 64Mi"), alerts);
-        assertEquals(Set.of(), values);
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # limit | anon | shmem | victim | its anon | part

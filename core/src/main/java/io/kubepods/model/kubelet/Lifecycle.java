@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +84,7 @@ public record Lifecycle(
     public record Sandbox(boolean isReady, Instant since) {}
 
     /**
-     * The times of a probe. The last three are null in the state file of an older agent.
+     * The times of a probe.
      *
      * @param type liveness, startup or readiness. A lifecycle has only the first two, whose failure makes the kubelet kill the container
      * @param withinSeconds a startup probe has succeeded or failed by this age of the container; null for a liveness probe
@@ -95,48 +94,37 @@ public record Lifecycle(
             String type,
             int timeoutSeconds,
             @Nullable Long withinSeconds,
-            @Nullable Integer initialDelaySeconds,
-            @Nullable Integer periodSeconds,
-            @Nullable Integer failureThreshold) {
+            int initialDelaySeconds,
+            int periodSeconds,
+            int failureThreshold) {
         public boolean isStartup() {
             return type.equals("startup");
         }
 
-        public int threshold() {
-            return Objects.requireNonNullElse(failureThreshold, 1);
-        }
-
-        private long period() {
-            return Objects.requireNonNullElse(periodSeconds, 0);
-        }
-
-        private long delay() {
-            return Objects.requireNonNullElse(initialDelaySeconds, 0);
-        }
-
         /** As in "3 × 10 s after a delay of 5 s". */
         public String allowance() {
-            return threshold() + " × " + period() + " s" + (delay() == 0 ? "" : " after a delay of " + delay() + " s");
+            return failureThreshold + " × " + periodSeconds + " s"
+                    + (initialDelaySeconds == 0 ? "" : " after a delay of " + initialDelaySeconds + " s");
         }
 
         /** The least age at which it can have failed often enough. */
         public Duration earliestFailure() {
-            return after(threshold() - 1L, period());
+            return after(failureThreshold - 1L, periodSeconds);
         }
 
         /** A container that never passes has failed often enough by this age. */
         public Duration latestFirstFailure() {
-            return after(threshold() + 1L, Math.max(period(), timeoutSeconds));
+            return after(failureThreshold + 1L, Math.max(periodSeconds, timeoutSeconds));
         }
 
         /** Each number may be 2,147,483,647. The limit of 68 years keeps sums with a time valid. */
         private Duration after(long attempts, long seconds) {
-            return Duration.ofSeconds(Math.min(Integer.MAX_VALUE, delay() + attempts * seconds));
+            return Duration.ofSeconds(Math.min(Integer.MAX_VALUE, initialDelaySeconds + attempts * seconds));
         }
 
         /** Both times of an age are rounded down, so it may be a second too low. */
         private boolean canHaveFailed(Duration age) {
-            return periodSeconds == null || age.plusSeconds(1).compareTo(earliestFailure()) >= 0;
+            return age.plusSeconds(1).compareTo(earliestFailure()) >= 0;
         }
 
         private boolean isOver(@Nullable Duration age, long allowedSeconds) {

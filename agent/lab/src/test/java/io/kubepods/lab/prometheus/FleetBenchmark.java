@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +28,6 @@ import tools.jackson.databind.ObjectMapper;
 /** Runs every rule and every query of the dashboards on the history of a {@link Fleet}, in a real Prometheus with its default limits. */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class FleetBenchmark {
-    private static final String BASELINE = "5f58625d";
 
     /** @param peak the most samples that one query held at once; Prometheus allows 50 million */
     private record Cost(double samples, double cpuSeconds, long peak) {
@@ -48,17 +46,7 @@ class FleetBenchmark {
     /** 91 nodes have 10,010 pods. */
     @Test
     void firstScreen() throws Exception {
-        Fleet fleet = fleet(91, "lean");
-        double now = firstScreenSeconds("first-screen", fleet, null);
-        double before = firstScreenSeconds("first-screen-" + BASELINE, fleet, BASELINE);
-        System.out.printf(
-                Locale.ROOT, "%.2f CPU seconds. %s: %.2f. Ratio: %.2f%n", now, BASELINE, before, now / before);
-    }
-
-    private double firstScreenSeconds(String name, Fleet fleet, @Nullable String commit) throws Exception {
-        return measure(name, 91, fleet, ShippedQueries.ofFirstScreen(commit), 5).values().stream()
-                .mapToDouble(Cost::cpuSeconds)
-                .sum();
+        measure("first-screen", 91, fleet(91, "lean"), ShippedQueries.ofFirstScreen(), 5);
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.kubepods.agent.support.Rules;
 import io.kubepods.dashboards.Dashboard;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,23 +54,19 @@ final class ShippedQueries {
 
     private ShippedQueries() {}
 
-    static ShippedQueries all() throws IOException, InterruptedException {
+    static ShippedQueries all() throws IOException {
         ShippedQueries queries = new ShippedQueries();
         Rules.groups(Rules.RECORDINGS).forEach(queries::addGroup);
         Rules.groups(Rules.WORKLOADS).forEach(queries::addGroup);
         for (Dashboard dashboard : Dashboard.all()) {
-            queries.addDashboard(new ObjectMapper().readTree(read(null, "dashboards/" + dashboard.file())));
+            queries.addDashboard(new ObjectMapper().readTree(Repository.path("dashboards/" + dashboard.file())));
         }
         return queries;
     }
 
-    /**
-     * The variables and the open panels of the cluster's dashboard.
-     *
-     * @param commit null for the file as it is now
-     */
-    static ShippedQueries ofFirstScreen(@Nullable String commit) throws IOException, InterruptedException {
-        JsonNode dashboard = new ObjectMapper().readTree(read(commit, "dashboards/kubepods-cluster.json"));
+    /** The variables and the open panels of the cluster's dashboard. */
+    static ShippedQueries ofFirstScreen() throws IOException {
+        JsonNode dashboard = new ObjectMapper().readTree(Repository.path("dashboards/kubepods-cluster.json"));
         dashboard.withArray("panels").removeIf(panel -> panel.has("panels"));
         ShippedQueries queries = new ShippedQueries();
         queries.intervals.putAll(all().intervals);
@@ -175,19 +170,5 @@ final class ShippedQueries {
         int end = duration.length() - 1;
         return Long.parseLong(duration, 0, end, 10)
                 * List.of(1, 60, 3_600, 86_400).get("smhd".indexOf(duration.charAt(end)));
-    }
-
-    private static String read(@Nullable String commit, String file) throws IOException, InterruptedException {
-        if (commit == null) {
-            return Files.readString(Repository.path(file));
-        }
-        Process git = new ProcessBuilder("git", "show", commit + ":" + file)
-                .redirectErrorStream(true)
-                .start();
-        String text = new String(git.getInputStream().readAllBytes(), UTF_8);
-        if (git.waitFor() != 0) {
-            throw new IOException(text);
-        }
-        return text;
     }
 }

@@ -75,7 +75,7 @@ final class Readiness implements PodCheck {
                 && spec.has("startupProbe")
                 && status.path("restartCount").asInt(0) == 0
                 && failure != null
-                && failure.count() >= probe.times().threshold()
+                && failure.count() >= probe.times().failureThreshold()
                 && pod.isOlder(failure.first(), FIRST_PROBES);
         if (!unready.isOverdue(pod.now()) && !failsAfterStartup) {
             Instant startedAt = Api.time(status.at("/state/running"), "startedAt", pod.now());

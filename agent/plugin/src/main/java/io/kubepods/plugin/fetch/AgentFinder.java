@@ -18,10 +18,8 @@ import tools.jackson.databind.JsonNode;
 public final class AgentFinder {
     private static final String USUAL_NAME = "kubepods-exporter";
     private static final int USUAL_PORT = 10_990;
-    /** The chart's nameOverride changes the first label. Older charts do not have the second. */
-    private static final List<String> SELECTORS = List.of(
-            "app.kubernetes.io/name=" + USUAL_NAME,
-            "kubepods-exporter/agent=true,app.kubernetes.io/name!=" + USUAL_NAME);
+    /** The chart's nameOverride changes the label with the name, but not this one. */
+    private static final String SELECTOR = "kubepods-exporter/agent=true";
 
     public record AgentPod(
             String namespace,
@@ -89,11 +87,11 @@ public final class AgentFinder {
     }
 
     void announce(ObjectSource cluster, String node) {
-        selectors().forEach(labels -> cluster.announce("pods", namespace, labels, fields(node)));
+        cluster.announce("pods", namespace, labels(), fields(node));
     }
 
-    private List<String> selectors() {
-        return selector.isEmpty() ? SELECTORS : List.of(selector);
+    private String labels() {
+        return selector.isEmpty() ? SELECTOR : selector;
     }
 
     private static String fields(String node) {
@@ -117,14 +115,12 @@ public final class AgentFinder {
         Map<String, AgentPod> byNode = new TreeMap<>();
         BinaryOperator<AgentPod> healthier =
                 BinaryOperator.maxBy(Comparator.comparing(AgentPod::isRunning).thenComparing(AgentPod::isReady));
-        for (String labels : selectors()) {
-            cluster.list("pods", where, labels, fields(node), pod -> {
-                JsonNode spec = pod.path("spec");
-                if (!text(spec, "nodeName").isEmpty() && (!where.isEmpty() || seesNode(spec))) {
-                    byNode.merge(text(spec, "nodeName"), agent(pod), healthier);
-                }
-            });
-        }
+        cluster.list("pods", where, labels(), fields(node), pod -> {
+            JsonNode spec = pod.path("spec");
+            if (!text(spec, "nodeName").isEmpty() && (!where.isEmpty() || seesNode(spec))) {
+                byNode.merge(text(spec, "nodeName"), agent(pod), healthier);
+            }
+        });
         return byNode;
     }
 

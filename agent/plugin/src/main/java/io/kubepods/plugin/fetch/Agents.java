@@ -51,17 +51,12 @@ public final class Agents {
         Reply get(String path) throws IOException, InterruptedException;
 
         default <T extends Record> T report(String path, Class<T> type) throws IOException, InterruptedException {
-            return ask(path, type).required();
+            return AgentAnswer.read(get(path), type);
         }
 
         default <T extends Record> Optional<T> find(String path, Class<T> type)
                 throws IOException, InterruptedException {
-            return ask(path, type).report();
-        }
-
-        default <T extends Record> AgentAnswer<T> ask(String path, Class<T> type)
-                throws IOException, InterruptedException {
-            return AgentAnswer.read(get(path), type);
+            return AgentAnswer.find(get(path), type);
         }
     }
 

@@ -12,7 +12,6 @@ import io.kubepods.agent.Main;
 import io.kubepods.agent.cli.Commands;
 import io.kubepods.plugin.Plugin;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,11 +88,8 @@ class ManualTest {
                 faults(page).collect(toSet()));
     }
 
-    /** Released rules and dashboards stay in users' clusters. */
     @Test
-    void theLinksOfAlertsAndDashboardsLeadToTheirSection() throws IOException {
-        Stream<String> released =
-                Files.readAllLines(Repository.path("agent/src/test/resources/contract/links.txt")).stream();
+    void theLinksOfAlertsAndDashboardsLeadToTheirSection() {
         Stream<String> current = FILES.stream()
                 .filter(file -> file.toString().matches(".*(\\.rules\\.yaml|/dashboards/kubepods-\\w+\\.json)"))
                 .flatMap(file -> find(
@@ -101,8 +97,7 @@ class ManualTest {
                         Page.of(file).text()));
         assertEquals(
                 List.of(),
-                Stream.concat(released, current)
-                        .distinct()
+                current.distinct()
                         .filter(link -> !leadsSomewhere(ROOT.resolve("README.md"), link))
                         .toList());
     }

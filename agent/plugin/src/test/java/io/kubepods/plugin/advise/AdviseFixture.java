@@ -56,8 +56,9 @@ abstract class AdviseFixture {
         List<String> settings = new ArrayList<>();
         forEach(
                 recommended,
-                (setting, value) -> settings.add(
-                        "{setting: %s, recommended: '%s', change: %s, reason: why}".formatted(setting, value, change)));
+                (setting, value) ->
+                        settings.add("{setting: %s, recommended: '%s', reasonCode: cpu_bursts, change: %s, reason: why}"
+                                .formatted(setting, value, change)));
         ObjectNode pod = cluster.addPod("web", "web-" + node, node, spec);
         cluster.addAgent(
                 node,

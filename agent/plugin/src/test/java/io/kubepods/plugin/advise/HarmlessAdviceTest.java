@@ -191,8 +191,8 @@ class HarmlessAdviceTest extends AdviseFixture {
                         .formatted(container("c", "- 16Mi - " + limit)));
         cluster.addPod("web", "web-0", "a", "containers: [" + container("c", "- 16Mi - 32Mi") + "]");
         cluster.addAgent("a", Map.of("/api/v1/explain", """
-                {namespace: shop, pod: web-0, resize: none, qos: {}, problems: [], containers: [{container: c}], recommended: [{container: c, observedMinutes: 40, settings: [
-                  {setting: limits.memory, now: 32Mi, recommended: 132Mi, change: raise, reason: why}]}]}"""));
+                {namespace: shop, pod: web-0, time: '2026-01-01T00:00:00Z', resize: none, qos: {}, problems: [], containers: [{container: c}], recommended: [{container: c, observedMinutes: 40, settings: [
+                  {setting: limits.memory, now: 32Mi, recommended: 132Mi, change: raise, reason: why, reasonCode: usual_cpu}]}]}"""));
 
         Result explanation = cluster.run("explain web-0");
 

@@ -35,12 +35,12 @@ class KustomizeTest extends AdviseFixture {
         cluster.addAgent("a", Map.of("/api/v1/advice", """
                 containers:
                 - {namespace: shop, pod: web-0, container: c, observedMinutes: 40, settings: [
-                    {setting: requests.cpu, recommended: '2', change: raise, reason: why},
-                    {setting: limits.memory, recommended: 3Gi, change: raise, reason: "a\\nresources: [b]\\u0085c\\u2028d\\uFFFE\\re"}]}
-                - {namespace: shop, pod: web-0, container: 'no', observedMinutes: 40, settings: [{setting: requests.cpu, recommended: '2', change: raise, reason: why}]}
-                - {namespace: shop, pod: elsewhere-0, container: c, observedMinutes: 40, settings: [{setting: requests.memory, recommended: 2Gi, change: raise, reason: why}]}
-                - {namespace: shop, pod: backup-0, container: c, observedMinutes: 40, settings: [{setting: limits.memory, recommended: 4Gi, change: raise, reason: why}]}
-                - {namespace: shop, pod: other-0, container: c, observedMinutes: 40, settings: [{setting: limits.memory, recommended: 4Gi, change: raise, reason: why}]}
+                    {setting: requests.cpu, recommended: '2', change: raise, reason: why, reasonCode: usual_cpu},
+                    {setting: limits.memory, recommended: 3Gi, change: raise, reason: "a\\nresources: [b]\\u0085c\\u2028d\\uFFFE\\re", reasonCode: killed}]}
+                - {namespace: shop, pod: web-0, container: 'no', observedMinutes: 40, settings: [{setting: requests.cpu, recommended: '2', change: raise, reason: why, reasonCode: usual_cpu}]}
+                - {namespace: shop, pod: elsewhere-0, container: c, observedMinutes: 40, settings: [{setting: requests.memory, recommended: 2Gi, change: raise, reason: why, reasonCode: usual_cpu}]}
+                - {namespace: shop, pod: backup-0, container: c, observedMinutes: 40, settings: [{setting: limits.memory, recommended: 4Gi, change: raise, reason: why, reasonCode: usual_cpu}]}
+                - {namespace: shop, pod: other-0, container: c, observedMinutes: 40, settings: [{setting: limits.memory, recommended: 4Gi, change: raise, reason: why, reasonCode: usual_cpu}]}
                 """));
 
         String component = cluster.run("advise -o kustomize").exits(0).out();

@@ -2,6 +2,7 @@ package io.kubepods.plugin.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.agent.support.Reported;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.objects.Controller;
 import java.util.ArrayList;
@@ -13,8 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PodDiagnosisTest {
-    private static final String THROTTLED =
-            "time: @0, problems: [{id: throttled, severity: 60, container: app, title: throttled, fix: Raise its limits.cpu., fixedBy: owner, resource: cpu}]";
+    private static final String THROTTLED = reporting(Reported.throttled("app"));
+
+    private static String reporting(Problem.Builder problem) {
+        return "problems: [" + Reported.json(problem) + "]";
+    }
 
     private static Scene waiting(int age, String state) {
         return new Scene()
@@ -154,7 +158,7 @@ class PodDiagnosisTest {
     @Test
     void driftDoesNotMakeAProbeTimeOut() {
         unready(90, "readinessProbe: {}")
-                .agent(THROTTLED.replace("id: throttled", "id: drift"))
+                .agent(reporting(Reported.throttled("app").id("drift")))
                 .event("Unhealthy", "Readiness probe failed: dial tcp: i/o timeout", 80, 2, 8)
                 .expect("drift not_ready", "Find out why the program answers late", "!also helps");
     }
@@ -220,9 +224,8 @@ class PodDiagnosisTest {
                 .event("source: {component: kubepods-exporter, host: oak}, type: Warning, reason: OOMKill,"
                         + " message: Look for a leak., firstTimestamp: @60");
         scene.expect("", "earlier verdict of the agent", "Look for a leak.", "!warning");
-        scene.agent("time: @0").expect("", "Look for a leak.");
-        scene.agent("time: @0, ooms: [{time: @60, cause: container_limit, sentence: x}]")
-                .expect("", "!leak", "!OOMKill");
+        scene.agent("").expect("", "Look for a leak.");
+        scene.agent("ooms: [{time: @60, cause: container_limit, sentence: x}]").expect("", "!leak", "!OOMKill");
     }
 
     @Test
@@ -366,8 +369,7 @@ class PodDiagnosisTest {
                 .set("/status", """
                         containerStatuses: [{name: proxy, containerID: 'c://b', ready: true, state: {running: {startedAt: @500}}},
                           {name: app, containerID: 'c://a', state: {terminated: {containerID: 'c://a', exitCode: 0, finishedAt: @90}}}]""");
-        String history =
-                "time: @0, history: [{container: proxy, millicores: {secondsAgo: [100, 5], values: [900, %d]}}]";
+        String history = "history: [{container: proxy, millicores: {secondsAgo: [100, 5], values: [900, %d]}}]";
         scene.agent(history.formatted(1)).expect("kept_running", "proxy still runs", "restartPolicy: Always");
         scene.agent(history.formatted(900)).expect("", "proxy still runs");
     }
@@ -378,9 +380,8 @@ class PodDiagnosisTest {
                 .spec("resources: {limits: {memory: 2Gi}}")
                 .status("resources: {limits: {memory: 1Gi}}")
                 .set("/status", "resize: Deferred")
-                .agent(THROTTLED
-                        .replace("id: throttled", "id: node_memory_short")
-                        .replace("resource: cpu", "resource: memory"))
+                .agent(reporting(
+                        Reported.throttled("app").id("node_memory_short").lacks(Problem.MEMORY)))
                 .expect("node_memory_short resize_deferred", "!raise of its");
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.agent.support.Reported;
 import io.kubepods.plugin.SimulatedCluster;
 import io.kubepods.plugin.check.Scene;
 import java.io.IOException;
@@ -35,10 +36,10 @@ class WorkloadFixesTest {
                         "/api/v1/advice", "containers: []",
                         "/api/v1/explain", """
                 {namespace: shop, pod: web-0, uid: u, resize: none, qos: {}, time: '2026-01-01T00:00:00Z', problems: [
-                  {id: throttled, severity: 60, container: app, title: throttled, fix: Raise its limits.cpu., fixedBy: owner, resource: cpu}]}""",
+                  %s]}""".formatted(Reported.THROTTLED),
                         "/api/v1/oom", """
                 incidents: [{time: '2026-01-01T00:00:00Z', namespace: shop, pod: backup-29000000-x7k2p, container: app, cause: container_limit,
-                  limitBytes: 1073741824, sentence: killed}]"""));
+                  limitBytes: 1073741824, sentence: killed, problems: [%s]}]""".formatted(Reported.json(Reported.problem("oom_killed", 100, "killed")))));
     }
 
     @AfterEach
@@ -71,10 +72,11 @@ class WorkloadFixesTest {
         cluster.addPod("api", "api-0", "elm", spec);
         cluster.addAgent("elm", Map.of("/api/v1/advice", """
                 containers: [{namespace: shop, pod: api-0, container: proxy, settings: [
-                  {setting: requests.cpu, recommended: 210m, change: raise, reason: why},
-                  {setting: limits.cpu, recommended: 400m, change: raise, reason: why}]}]""", "/api/v1/explain", """
+                  {setting: requests.cpu, recommended: 210m, change: raise, reason: why, reasonCode: usual_cpu},
+                  {setting: limits.cpu, recommended: 400m, change: raise, reason: why, reasonCode: usual_cpu}]}]""", "/api/v1/explain", """
                 {namespace: shop, pod: api-0, uid: u, resize: none, qos: {}, time: '2026-01-01T00:00:00Z', problems: [
-                  {id: throttled, severity: 60, container: proxy, title: throttled, fix: Raise its limits.cpu., fixedBy: owner, resource: cpu}]}"""));
+                  %s]}""".formatted(
+                        Reported.json(Reported.throttled("proxy")))));
         cluster.run("explain api-0").has("-c proxy --limits=cpu=400m --kubeconfig");
     }
 
@@ -122,8 +124,8 @@ class WorkloadFixesTest {
         cluster.addPod("api", "api-0", "elm", spec);
         String advice = """
                 container: app, observedMinutes: 20, settings: [
-                  {setting: requests.cpu, now: 50m, recommended: 50m, need: 50m, reason: why},
-                  {setting: limits.cpu, now: 200m, recommended: 800m, need: 800m, change: raise, reason: why}]""";
+                  {setting: requests.cpu, now: 50m, recommended: 50m, need: 50m, reason: why, reasonCode: usual_cpu},
+                  {setting: limits.cpu, now: 200m, recommended: 800m, need: 800m, change: raise, reason: why, reasonCode: usual_cpu}]""";
         cluster.addAgent(
                 "elm",
                 Map.of(
@@ -132,7 +134,7 @@ class WorkloadFixesTest {
                         "/api/v1/explain",
                         """
                 {namespace: shop, pod: api-0, uid: u, resize: none, qos: {}, time: '2026-01-01T00:00:00Z', recommended: [{%s}], problems: [
-                  {id: throttled, severity: 60, container: app, title: throttled, fix: Raise its limits.cpu., fixedBy: owner, resource: cpu}]}""".formatted(advice)));
+                  %s]}""".formatted(advice, Reported.THROTTLED)));
 
         cluster.run("explain api-0 -o wide")
                 .has("requests:\n +cpu: " + request + " .*\n +limits:\n +cpu: " + limit + " ");

@@ -160,7 +160,7 @@ public final class PodEvents implements AutoCloseable {
             written.incrementAndGet();
         } catch (ApiException e) {
             if (e.status() == HttpURLConnection.HTTP_CONFLICT) {
-                return; // an earlier agent has written it
+                return; // it was written before the agent restarted
             }
             failed.incrementAndGet();
             if (!errorLogged && !closed) {

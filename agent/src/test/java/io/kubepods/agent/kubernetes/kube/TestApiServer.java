@@ -240,6 +240,11 @@ public final class TestApiServer implements AutoCloseable {
         notifyAll();
     }
 
+    /** Unlike {@link #respondWith}, this leaves the open watches alone. */
+    public synchronized void respondToLaterRequestsWith(RequestKind kind, StubResponse stub) {
+        stubs.put(kind, stub);
+    }
+
     public long requestCount(RequestKind kind) {
         return requests.stream()
                 .filter(request -> kindOf(request.uri()) == kind)

@@ -110,10 +110,10 @@ class ApiServerFaultsTest extends WatcherScenario {
             }
             assertEquals(List.of(), log.lines());
 
-            server.respondWith(RequestKind.WATCH, new StubResponse(503, "{}", false));
+            server.respondToLaterRequestsWith(RequestKind.WATCH, new StubResponse(503, "{}", false));
             advanceTime(Duration.ofMinutes(3));
             Wait.until("a second refusal", () -> watcher.errors(Reason.SERVER) >= 2);
-            assertEquals(1, log.lines().size());
+            assertEquals(1, log.lines().size(), log.lines()::toString);
             assertTrue(log.lines().get(0).startsWith("Cannot list or watch pods"));
         }
     }

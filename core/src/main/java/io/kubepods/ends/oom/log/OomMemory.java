@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param anon from memory.stat, like file, shmem and kernel
  * @param file includes shmem
  * @param kernel since Linux 5.18
- * @param dirty null in the records of older versions, like writeback and sockets
+ * @param dirty null if it was not printed, like writeback and sockets
  */
 public record OomMemory(
         long usage,

@@ -160,7 +160,7 @@ public record ProbeFix(
         long seconds = Math.max(
                 LEAST_START_SECONDS,
                 STEP * probe.times().earliestFailure().plusSeconds(period).toSeconds());
-        Integer now = probe.times().isStartup() ? probe.times().threshold() : null;
+        Integer now = probe.times().isStartup() ? probe.times().failureThreshold() : null;
         return probe.exists() ? List.of(Edit.of("startupProbe.failureThreshold", now, seconds / period)) : List.of();
     }
 

@@ -63,7 +63,7 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
         return killingProbes()
                 .filter(probe -> probe.exists()
                         && canHaveEnded(probe)
-                        && probe.failures().occurrences() >= probe.times().threshold())
+                        && probe.failures().occurrences() >= probe.times().failureThreshold())
                 .flatMap(probe -> probe.failures().since(endedAt.minus(longestSilence(probe))).all().stream())
                 .filter(event -> !event.first().isAfter(endedAt) && (mayBeLost || event.count() >= COUNTLESS))
                 .findFirst();
