@@ -10,3 +10,4 @@ scrape_configs:
       - {source_labels: [__meta_kubernetes_pod_label_app_kubernetes_io_name], regex: kubepods-exporter, action: keep}
       - {source_labels: [__meta_kubernetes_pod_container_port_name], regex: metrics, action: keep}
       - {source_labels: [__meta_kubernetes_pod_node_name], target_label: instance}
+      - {source_labels: [__meta_kubernetes_pod_node_name], target_label: node}

@@ -22,7 +22,7 @@ await create default/pods "{apiVersion: v1, kind: Pod, metadata: {name: large}, 
 agent=$(api kubepods-exporter/pods | jq -r '.items[0].status.podIP')
 has_metric() { curl -sf "$agent:10990/metrics" | grep -E "$1"; }
 has_metric "build_info.*version=\"$version\""
-await has_metric '^kubepods_container_oom_kills_total.*pod="large"} [1-9]'
+await has_metric '^kubepods_container_oom_kills_total.*pod="large".*} [1-9]'
 
 # This node has no Java.
 mkdir /opt/plugin

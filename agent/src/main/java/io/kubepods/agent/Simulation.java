@@ -12,12 +12,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /** Moves the demo's node forward together with the agent's ticks. */
 final class Simulation {
     private static final Duration HISTORY = Duration.ofMinutes(10);
     /** The time between two samples of CPU usage. */
     private static final Duration PERIOD = Duration.ofMillis(100);
+
+    /** The ticks of a replayed minute. They are close together at the first peak of load, and where a memory spike can be. */
+    private static final int[] REPLAYED_SECONDS = {1, 2, 3, 10, 20, 30, 34, 36, 40, 50, 60};
 
     /** A very slow machine would never catch up. */
     private static final int MAX_STEPS = 200;
@@ -62,9 +66,13 @@ final class Simulation {
         sampler.terminations(Terminations::drainUnreported); // the log is for what happens from now on
     }
 
-    /** Delays can only be measured in single seconds, so the last minute gets those, and the first peak of load in each other minute. */
+    /** Delays can only be measured in single seconds, so the last minute gets those. */
     private long stepSeconds(long secondOfMinute) {
-        return secondOfMinute < 3 || behind().toSeconds() <= 70 ? 1 : 10 - secondOfMinute % 10;
+        int next = IntStream.of(REPLAYED_SECONDS)
+                .filter(each -> each > secondOfMinute)
+                .findFirst()
+                .orElseThrow();
+        return behind().toSeconds() <= 70 ? 1 : next - secondOfMinute;
     }
 
     private Duration behind() {

@@ -101,10 +101,9 @@ final class ClusterDashboard {
                     WORKLOAD,
                     value("Throttle ratio", Unit.SHARE, """
         topk(10, sum_over_time(max by (@workload) (
-          max by (@pod) (kubepods_container_cpu_throttle_ratio{@} > 0
-            or label_replace(kubepods_container_cpu_throttle_ratio_by_pod{@} > 0, "limit", "pod", "", ""))
-          * on (@pod) group_right () kubepods_pod_info{@}
-        )[$__range:4m]) / scalar(count_over_time(vector(1)[$__range:4m])))"""))
+          kubepods_container_cpu_throttle_ratio{@, workload!=""} > 0
+                              or label_replace(kubepods_container_cpu_throttle_ratio_by_pod{@, workload!=""} > 0, "limit", "pod", "", "")
+                            )[$__range:4m]) / scalar(count_over_time(vector(1)[$__range:4m])))"""))
             .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
 
     private static final Table NODES = Table.of(

@@ -18,7 +18,7 @@ final class SharedPanels {
     static final Column PROBLEM = problem("problem");
 
     static final String OVERLOAD =
-            " While a server does not catch up, its delay is the time for which the limit has stopped it, within the last minute.";
+            " A server that does not catch up has the delay +Inf, which is drawn at the top as Overloaded.";
 
     /** The graph names it four times, so more workloads could exceed the 16 KiB that VictoriaMetrics allows. */
     static final Variable KILLED = Variable.hidden(
@@ -71,9 +71,9 @@ final class SharedPanels {
 
     /** The highest of two delays. It is orange from the default threshold of their alerts. */
     static Tile delay(String name, String calmColor, String byLimit, String byOthers) {
-        return Tile.of(name, Unit.SECONDS, "max(" + Query.both(byLimit, byOthers) + ")")
+        return Tile.of(name, Unit.DELAY, "max(" + Query.both(byLimit, byOthers) + ")")
                 .orZero()
-                .texts(object("0", Mapping.text("None")))
+                .texts(object("0", Mapping.text("None"), Unit.OVERLOADED, Mapping.text("Overloaded")))
                 .colors(calmColor, Thresholds.DEFAULT.delay().toMillis() / 1e3, Tile.ORANGE);
     }
 

@@ -14,7 +14,7 @@ enum Unit {
     /** Its axis always reaches 100 %. */
     SHARE_OF_LIMIT("percentunit", 1),
     SECONDS("s", 0.01),
-    /** Seconds on a logarithmic axis, because delays of 0.1 s and of a minute appear together. */
+    /** Seconds on a logarithmic axis, because delays of 0.1 s and of 20 s appear together. */
     DELAY("s", 1),
     /** "3 minutes". */
     AGE("dtdurations", 60),
@@ -26,6 +26,9 @@ enum Unit {
     MILLICORES("suffix:m", 10),
     /** For tables, as in a manifest: 256Mi. */
     MEBIBYTES("mbytes", 1);
+
+    /** Stands for a delay of +Inf, for which Grafana draws no point. Each known delay is shorter. */
+    static final String OVERLOADED = "100";
 
     private final String id;
 
@@ -41,6 +44,7 @@ enum Unit {
         return switch (this) {
             case MILLICORES -> "round(1000 * (" + expression + "))";
             case MEBIBYTES -> "ceil((" + expression + ") / 1048576)";
+            case DELAY -> "clamp_max(" + expression + ", " + OVERLOADED + ")";
             default -> expression;
         };
     }
@@ -58,9 +62,12 @@ enum Unit {
     Map<String, Object> settings() {
         return switch (this) {
             case COUNT, SHARE, SHARE_OF_LIMIT, AGE, MILLICORES -> object("unit", id, "decimals", 0);
-            // The top of the axis would read "1.67 mins".
             case DELAY ->
-                object("unit", id, "mappings", List.of(Mapping.ofValues(object("100", Mapping.text("100 s")))));
+                object(
+                        "unit",
+                        id,
+                        "mappings",
+                        List.of(Mapping.ofValues(object(OVERLOADED, Mapping.text("Overloaded")))));
             default -> object("unit", id);
         };
     }

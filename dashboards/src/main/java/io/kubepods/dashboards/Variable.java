@@ -26,7 +26,7 @@ public record Variable(String name, String label, String title, String query, bo
             true,
             true);
 
-    /** Only narrows the choice of {@link #PODS}, because most series have no workload. */
+    /** Only narrows the choice of {@link #PODS}, which then selects the series. */
     static final Variable WORKLOADS =
             new Variable("workload", "workload", "Workload", ofAnyPod("workload", ""), false, true);
 

@@ -11,12 +11,6 @@ import java.util.stream.Stream;
 record WorstPods(Variable now, Variable peak) {
     private static final Pattern SELECTOR = Pattern.compile("\\w+\\{@}");
 
-    /**
-     * Its first group is a pod's name without the generated parts, which have no vowels. That stands for the workload, because a join with
-     * kubepods_pod_info costs more.
-     */
-    private static final String STEM = "(.+?)(-[^aeiou-]{8,10})?(-[0-9]+|-[^aeiou-]{5})?";
-
     /** @param lines one or two, each with the current value of every container */
     static WorstPods of(String name, Graph.Line... lines) {
         String score = lines[0].expression() + " > 0";
@@ -49,10 +43,9 @@ record WorstPods(Variable now, Variable peak) {
 
     /** The variable has the namespaces too. Otherwise db-0 would get a line in each namespace that has such a pod. */
     private static Variable worst(String name, int count, String score) {
-        String stems =
-                "label_replace(max by (namespace, pod) (%s), \"stem\", \"$1\", \"pod\", \"%s\")".formatted(score, STEM);
+        String ofPods = "max by (namespace, workload, pod) (" + score + ")";
         return Variable.hidden(
-                name, "namespace, pod", "topk(%d, topk by (namespace, stem) (1, %s))".formatted(count, stems));
+                name, "namespace, pod", "topk(%d, topk by (namespace, workload) (1, %s))".formatted(count, ofPods));
     }
 
     private static String highest(String expression, String range) {

@@ -136,13 +136,14 @@ final class DemoPodList {
     }
 
     private static String container(DemoContainer container) {
-        return "{\"name\": \"%1$s\", \"image\": \"registry.example/%1$s:1.4.2\", %2$s%3$s%4$s%5$s}"
+        return "{\"name\": \"%1$s\", \"image\": \"registry.example/%1$s:1.4.2\", %2$s%3$s%4$s%5$s%6$s}"
                 .formatted(
                         container.spec.spec().name(),
                         resources(container.spec.spec().resources()),
                         container.spec.spec().sidecar() ? ", \"restartPolicy\": \"Always\"" : "",
                         container.spec.workload() == DemoPodSpec.Workload.SPIN ? ", \"livenessProbe\": {}" : "",
-                        container.spec.spec().name().equals("webhook") ? OVERSIZED_HEAP : "");
+                        container.spec.spec().name().equals("webhook") ? OVERSIZED_HEAP : "",
+                        container.spec.spec().name().equals("cart") ? ", \"ports\": [{\"containerPort\": 8080}]" : "");
     }
 
     private static String resources(Resources resources) {

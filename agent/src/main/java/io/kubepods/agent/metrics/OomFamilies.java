@@ -18,7 +18,7 @@ import java.util.function.Function;
  *
  * <pre>
  * kubepods_ooms_total{cause="pod_limit",container="api",namespace="shop",pod="order-api-0",workload="order-api",workload_kind="StatefulSet"} 2.0
- * kubepods_container_oom_kills_total{container="api",namespace="shop",pod="order-api-0"} 4.0
+ * kubepods_container_oom_kills_total{container="api",namespace="shop",pod="order-api-0",…} 4.0
  * </pre>
  */
 final class OomFamilies {
@@ -30,8 +30,6 @@ final class OomFamilies {
                     "OOMs that killed a process, by the limit that was hit. A container with a memory limit has a series at 0 from its start, so that increase() sees its first OOM."
                             + " Other series stay at 0 for 70 s after their first OOM. The container is empty if it is not known.")
             .text("cause", count -> count.key().cause())
-            .text("workload_kind", count -> count.key().workload().kind())
-            .text("workload", count -> count.key().workload().name())
             .toList();
 
     static final List<Family<OomSeries>> CONTAINERS = of(
@@ -59,7 +57,7 @@ final class OomFamilies {
 
     static Labels labels(DelayedCount count) {
         ScrapedOoms.Key key = count.key();
-        return Labels.of("container", key.container(), "namespace", key.namespace(), "pod", key.pod());
+        return PodLabels.of(key.namespace(), key.pod(), key.workload(), key.container());
     }
 
     private static <T> Families<T> kills(String name, String where, Function<T, OomTotals.Counts> counts) {

@@ -306,6 +306,30 @@ class AlertSeriesTest {
         assertSpans("oom api-0 6-140", "oom_loop api-0 24-140", "throttled page-0 42-140", "oom once-0 51-60");
     }
 
+    /** The throttling ends in minute 21. */
+    @Test
+    void steadyThrottlingThatEndsAfterARestartIsOverWithinFifteenMinutes() throws IOException {
+        api.throttle(21 * MINUTE * 10);
+        node.pass(20 * MINUTE + 50);
+        node.agent.stop();
+        node.startAgent();
+        node.pass(70 * MINUTE);
+
+        assertSpans("throttled api-0 9-35");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 180, 300, 540})
+    void throttlingThatGoesOnHasNoGapAfterARestart(int interval) throws IOException {
+        node.repeat(54 * MINUTE / interval, interval, () -> api.throttle(14));
+        node.agent.stop();
+        node.startAgent();
+        node.repeat(72 * MINUTE / interval, interval, () -> api.throttle(14));
+
+        assertEquals(1, node.spans().size(), node.spans()::toString);
+        assertEquals(1, Exposition.of(node.scrapeNow(), "kubepods_alert").size());
+    }
+
     @Test
     void damagedAlertsInTheStateFileCostNothingElse() throws IOException {
         node.repeat(1, MINUTE, api::oomKill);

@@ -97,7 +97,8 @@ class CommandsTest {
                 errors::toString);
         assertEquals(
                 List.of(
-                        "kubepods_pod_labels{label_app_kubernetes_io_name=\"ledger\",label_cost_center=\"7\",namespace=\"billing\",pod=\"ledger-6b7f9c5d8-x2x9k\"}"
+                        "kubepods_pod_labels{label_app_kubernetes_io_name=\"ledger\",label_cost_center=\"7\",namespace=\"billing\",pod=\"ledger-6b7f9c5d8-x2x9k\","
+                                + "workload=\"ledger-6b7f9c5d8-x2x9k\",workload_kind=\"Pod\"}"
                                 + " 1.0"),
                 out.toString(UTF_8)
                         .lines()

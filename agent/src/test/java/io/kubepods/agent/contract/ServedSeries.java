@@ -71,9 +71,9 @@ final class ServedSeries {
 
     private static Set<String> subject(String family) {
         return family.matches("kubepods_(container_|alert|ooms_).*")
-                ? Set.of("namespace", "pod", "container")
+                ? Set.of("namespace", "pod", "workload_kind", "workload", "container")
                 : family.startsWith("kubepods_pod_")
-                        ? Set.of("namespace", "pod")
+                        ? Set.of("namespace", "pod", "workload_kind", "workload")
                         : family.startsWith("kubepods_slice_") ? Set.of("slice") : Set.of();
     }
 

@@ -42,7 +42,8 @@ class ContainerRequestsTest extends PodsFileScenario {
         return Exposition.text(metrics)
                 .lines()
                 .filter(line -> line.matches("kubepods_container_(cpu|memory)_request_.*"))
-                .map(line -> line.replaceAll("kubepods_container_|,namespace=\"shop\",pod=\"api-0\"|\"", ""))
+                .map(line ->
+                        line.replaceAll("kubepods_container_|,namespace=\"shop\",pod=\"api-0\",workload=[^}]*|\"", ""))
                 .toList();
     }
 

@@ -1,18 +1,14 @@
 package io.kubepods.agent.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.PlainNode;
-import io.kubepods.Repository;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.model.kubelet.Pod;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The delay of a container that does not catch up. Its limit of 200m stops it for 0.8 s in each second. */
 class DelayInOverloadTest {
+    private static final double OVERLOADED = Double.POSITIVE_INFINITY;
+
     private final AlertNode node;
 
     DelayInOverloadTest(@TempDir Path directory) throws IOException {
@@ -53,11 +51,11 @@ class DelayInOverloadTest {
     }
 
     @Test
-    void itIsTheStoppedTimeOfAtMostAMinute() throws IOException {
+    void itIsInfiniteAndClaimsNoNumber() throws IOException {
         afterItsStart(node.run("shop", "api-0").withPort()).throttle(10_000);
-        expectAfter(12, 9.6);
-        expectAfter(28, 32);
-        expectAfter(200, 48);
+        expectAfter(12, OVERLOADED);
+        expectAfter(28, OVERLOADED);
+        expectAfter(200, OVERLOADED);
     }
 
     @Test
@@ -66,7 +64,7 @@ class DelayInOverloadTest {
         node.pass(10);
         for (int second = 10; second < 148; second++) {
             node.pass(1);
-            assertEquals(1, delays().stream().filter(delay -> delay > 8).count(), "second " + second);
+            assertEquals(List.of(OVERLOADED), delays(), "second " + second);
         }
         node.pass(10);
         assertEquals(List.of(), delays());
@@ -79,7 +77,7 @@ class DelayInOverloadTest {
         pod.throttle(1_200);
         node.pass(120);
         node.repeat(60, 3, () -> pod.throttle(28));
-        assertTrue(delays().get(0) > 40, delays()::toString);
+        assertEquals(List.of(OVERLOADED), delays());
     }
 
     @ParameterizedTest
@@ -91,7 +89,7 @@ class DelayInOverloadTest {
         assertEquals(List.of(), delays());
 
         worker.annotate(Pod.DELAY_THRESHOLD, "1s");
-        expectAfter(1, 48);
+        expectAfter(1, OVERLOADED);
     }
 
     @Test
@@ -122,7 +120,7 @@ class DelayInOverloadTest {
         }
 
         pod.throttle(10_000);
-        expectAfter(100, 48);
+        expectAfter(100, OVERLOADED);
     }
 
     @Test
@@ -130,21 +128,12 @@ class DelayInOverloadTest {
         node.agent.stop();
         node.run("shop", "api-0").withPort().throttle(10_000);
         node.startAgent();
-        expectAfter(21, 16);
-    }
-
-    /** Clients can wait longer than the limit has stopped their server. docs/metrics.md has the metric's help. */
-    @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/numbers.md", "docs/metrics.md"})
-    void theManualSaysWhatItIs(String page) throws IOException {
-        String text = Files.readString(Repository.path(page));
-        assertFalse(text.contains("an upper bound"), page);
-        assertTrue(text.matches("(?s).*the time for which the limit has stopped[^.]* within the last minute.*"), page);
+        expectAfter(21, OVERLOADED);
     }
 
     /** The pod's limit of 200m stops both containers, and neither reaches its own. */
     @Test
-    void underALimitOfThePodEachContainerHasAtMostItsOwnWait() throws IOException {
+    void underALimitOfThePodEachContainerThatWaitsHasIt() throws IOException {
         TestPod pod = node.runWithSidecar("shop", "api-0").withPort();
         String podPath = PlainNode.upwards(pod.main.path()).get(1);
         node.node.write(podPath, "cpu.max", "20000 100000\n");
@@ -158,6 +147,6 @@ class DelayInOverloadTest {
             node.node.write(pod.sidecar().path(), "cpu.stat.local", "throttled_usec " + 50_000 * second + "\n");
             node.pass(1);
         }
-        assertEquals(List.of(48L, 3L), delays().stream().map(Math::round).toList());
+        assertEquals(List.of(OVERLOADED, OVERLOADED), delays());
     }
 }

@@ -11,12 +11,15 @@ import io.kubepods.agent.support.TestContainer;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.linux.cgroup.CgroupFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +120,22 @@ class HighestWorkingSetTest {
         }
     }
 
+    /** Only the cgroup kubepods counts the hits of that limit. */
+    @Test
+    void aSpikeShowsWhilePageCacheFillsTheLimitOfAllPods() throws IOException {
+        Files.writeString(node.node.procfs.resolve("meminfo"), "MemTotal: 4194304 kB\n");
+        pod.resize(200, 0);
+        use(80, 3_000);
+        expectAfter(80, 80);
+        for (int spike = 0; spike < 5; spike++) {
+            use(1_080, 2_000);
+            node.pass(3);
+            use(80, 3_000);
+            expectAfter(1, 1_080);
+            expectAfter(93, 80);
+        }
+    }
+
     @Test
     void allContainersOfAFullNodeShowTheirSpikesWhileTheyGrow() throws IOException {
         List<TestContainer> containers = IntStream.range(0, 110)
@@ -192,6 +211,60 @@ class HighestWorkingSetTest {
         node.setApiUp(true);
         node.pass(1);
         assertEquals(Map.of("api-0/main", 80L, "build-1/main", 150L), scrape());
+    }
+
+    @Test
+    void aScrapeBeforeTheStatusGetsNoRowUnderTheContainersId() throws IOException {
+        node.setApiUp(false);
+        spike(node.runJob("ci", "build-1"), 150);
+        expectAfter(2, 80);
+
+        node.setApiUp(true);
+        node.pass(1);
+        assertEquals(Map.of("api-0/main", 80L, "build-1/main", 150L), scrape());
+    }
+
+    @Test
+    void aContainerWaitsForItsNameForAtMostAMinute() throws IOException {
+        node.setApiUp(false);
+        spike(node.runJob("ci", "build-1"), 150);
+        expectAfter(58, 80);
+
+        node.pass(2);
+        assertEquals(Set.of(80L, 150L), Set.copyOf(scrape().values()));
+    }
+
+    @Test
+    void aShortJobThatAScrapeHasSeenStartingKeepsItsPeak() throws IOException {
+        node.setApiUp(false);
+        TestPod job = node.runJob("ci", "build-1");
+        node.node.init(job.main.path(), 77, "runc:[2:INIT]");
+        expectAfter(1, 80);
+        spike(job, 150);
+        job.succeed();
+        node.pass(1);
+
+        node.setApiUp(true);
+        node.pass(1);
+        assertEquals(Map.of("api-0/main", 80L, "build-1/main", 150L), scrape());
+    }
+
+    @Test
+    void theGraphOfARunningContainerHasItsSpikes() throws IOException {
+        node.pass(122);
+        spike(pod, 200);
+        node.pass(200);
+
+        assertEquals(
+                200,
+                LongStream.of(node.report("api-0")
+                                        .history()
+                                        .get(0)
+                                        .workingSetBytes()
+                                        .values())
+                                .max()
+                                .orElseThrow()
+                        >> 20);
     }
 
     @Test

@@ -109,7 +109,8 @@ class LongestAgeTest {
     @Tag("long") // noValueIsOlder is shorter
     void aNewOomScoreAdjustmentShowsWithinAMinute() throws IOException {
         node = Diagnosed.node(Fixtures.node("kubeadm"));
-        String series = "kubepods_container_oom_score_adj{container=cart, namespace=shop, pod=cart-7d9c6b84f-qk4tz}";
+        String series =
+                "kubepods_container_oom_score_adj{container=cart, namespace=shop, pod=cart-7d9c6b84f-qk4tz, workload=cart-7d9c6b84f-qk4tz, workload_kind=Pod}";
         try (NodeSampler running = start()) {
             for (int adjustment = 1; adjustment <= 5; adjustment++) {
                 sampleEverySecond(running, 130);

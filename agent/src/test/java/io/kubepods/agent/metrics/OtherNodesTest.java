@@ -184,23 +184,23 @@ class OtherNodesTest {
 
     /** kubernetes/enhancements#6393 plans a limit of swap for the whole pod. */
     @ParameterizedTest
-    @CsvSource({"37, 1", "38, 0"})
-    void aValueOfANewerKubeletIsOnlyANote(int minor, int drift) throws IOException {
+    @CsvSource({"37, memory.swap.max, 1", "38, memory.swap.max, 0", "38, memory.max, 1"})
+    void withANewerKubeletOnlyMemoryMaxCanDrift(int minor, String file, int drift) throws IOException {
         node.cgroup(CONTAINER);
-        node.write(POD, "memory.swap.max", "1048576\n");
+        node.write(POD, file, "1048576\n");
         api(
                 pod("containerd")
                         .replace("\"status\"", "\"spec\": {\"containers\": [{\"name\": \"api\"}]}, \"status\""),
                 """
                 {"kind": "Node", "metadata": {"name": "worker"}, "status": {"nodeInfo": {"kubeletVersion": "v1.%d.0"}}}
                 """.formatted(minor));
-        assertFalse(labels("kubepods_pod_drift", "file").contains("memory.swap.max"));
+        assertFalse(labels("kubepods_pod_drift", "file").contains(file));
         node.clock.advanceSeconds(60);
 
         assertEquals(
                 drift,
                 scrape("kubepods_pod_drift")
-                        .filter(each -> each.label("file").equals("memory.swap.max"))
+                        .filter(each -> each.label("file").equals(file))
                         .mapToDouble(Sample::value)
                         .sum());
         PodReport report = PodSearch.explain(Diagnosed.of(sampler), "cart");

@@ -298,9 +298,17 @@ class ProfilesTest {
             int zerosOfOoms = 110;
             int peaksRequestsAndPressure = 4 * 220;
             int shares = 110;
+            int throttledTimes = 110;
             assertTrue(
                     usual.lean
-                            <= 9_000 + killCounters + delays + alerts + zerosOfOoms + peaksRequestsAndPressure + shares,
+                            <= 9_000
+                                    + killCounters
+                                    + delays
+                                    + alerts
+                                    + zerosOfOoms
+                                    + peaksRequestsAndPressure
+                                    + shares
+                                    + throttledTimes,
                     usual::toString);
             assertTrue(usual.leanCadvisor < 3_500, usual::toString);
         }

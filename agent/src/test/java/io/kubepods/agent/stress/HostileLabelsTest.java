@@ -107,6 +107,7 @@ class HostileLabelsTest {
         for (int i = 0; i < texts.size(); i++) {
             labels.put(LABELS.get(i), encodable(texts.get(i)));
         }
+        labels.put("workload", labels.get("pod"));
         expected.add(labels);
         List<String> json = texts.stream().map(HostileLabelsTest::json).toList();
         return """
@@ -149,7 +150,7 @@ class HostileLabelsTest {
         List<Map<String, String>> told = Exposition.of(samples, "kubepods_container_info").stream()
                 .map(sample -> {
                     Map<String, String> labels = new TreeMap<>(sample.labels());
-                    labels.keySet().removeAll(List.of("container_id", "runtime"));
+                    labels.keySet().removeAll(List.of("container_id", "runtime", "workload_kind"));
                     return labels;
                 })
                 .toList();

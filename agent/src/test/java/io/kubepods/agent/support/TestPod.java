@@ -24,10 +24,11 @@ public final class TestPod {
     boolean keepsOldLimits;
 
     private final AlertNode host;
-    private final String kind;
+    private String kind;
     private final Instant createdAt;
     private final Map<String, String> annotations = new TreeMap<>();
     private int generation = 1;
+    private final boolean isJob;
     private String phase;
     private String labels = "";
 
@@ -36,6 +37,7 @@ public final class TestPod {
         this.namespace = namespace;
         this.name = name;
         this.kind = kind;
+        isJob = kind.endsWith("Job") || kind.isEmpty();
         number = host.nextId();
         createdAt = host.node.clock.instant();
         phase = "phase: Pending, conditions: [{type: Ready, status: 'False', lastTransitionTime: '" + createdAt + "'}]";
@@ -156,6 +158,12 @@ public final class TestPod {
         show();
     }
 
+    /** Removes its owner, as kubectl delete --cascade=orphan does. */
+    public void orphan() {
+        kind = "";
+        show();
+    }
+
     public void accept(String problems) {
         annotate("kubepods-exporter/accept", problems);
     }
@@ -231,7 +239,7 @@ public final class TestPod {
     }
 
     private Pod read(String metadata) {
-        boolean isJob = kind.endsWith("Job") || kind.isEmpty();
+
         return ApiPods.read("""
                 {metadata: {namespace: %s, name: %s, uid: %s, %s generation: %d, annotations: %s, labels: {%s},
                    ownerReferences: [{apiVersion: %s/v1, kind: '%s', name: %s, controller: true}]},

@@ -53,7 +53,9 @@ class LeaksTest extends EndsNode {
                 explain());
         assertHas("a higher limit only delays the kill: by about 85 min if you double it", explain());
         assertHas("grows by 3Mi a minute", top());
-        assertHas("limit=\"container\",namespace=\"shop\",pod=\"p1\"} 17", series(TIME_LEFT));
+        assertHas(
+                "limit=\"container\",namespace=\"shop\",pod=\"p1\",workload=\"p1\",workload_kind=\"Pod\"} 17",
+                series(TIME_LEFT));
     }
 
     @Test

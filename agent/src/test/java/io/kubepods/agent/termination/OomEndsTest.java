@@ -6,9 +6,7 @@ import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
-import io.kubepods.agent.view.PodSearch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,22 +113,15 @@ class OomEndsTest extends EndsNode {
         assertHas("before, shop/p2 grew by 820Mi to 900Mi, 850Mi above its request of 50Mi. Suspicion: Others", line());
     }
 
-    @Test
-    void memoryIsReadEverySecondOnlyNearTheLimit() {
-        ticks(60);
-        assertEquals(4, valuesOfLastHalfMinute(), "one every ten seconds, and that of the report");
-        use(1_000, containerPath(1, 1));
+    @ParameterizedTest
+    @CsvSource({"80, 3", "1000, 30"})
+    void theHistoryHasEachSecondOnlyNearTheLimit(int mebibytes, int valuesOfHalfAMinute) {
+        use(mebibytes, containerPath(1, 1));
         ticks(100);
-        assertEquals(30, valuesOfLastHalfMinute());
-    }
+        end("", "", exit(1, 1, "Error"));
 
-    private long valuesOfLastHalfMinute() {
-        return IntStream.of(PodSearch.explain(Diagnosed.of(sampler), "p1")
-                        .history()
-                        .get(0)
-                        .workingSetBytes()
-                        .secondsAgo())
-                .filter(age -> age < 30)
-                .count();
+        int[] ages = last().history().get(0).workingSetBytes().secondsAgo();
+        assertEquals(
+                valuesOfHalfAMinute, IntStream.of(ages).filter(age -> age < 30).count());
     }
 }

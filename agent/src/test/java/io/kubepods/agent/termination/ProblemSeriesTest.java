@@ -140,12 +140,13 @@ class ProblemSeriesTest extends EndsNode {
         assertEquals(1, Diagnosed.of(sampler).failures().count());
     }
 
-    /** Returns the label values of each series. */
+    /** Returns the label values of each series, without the workload. */
     private List<String> scrapeAfter(int seconds) throws IOException {
         node.clock.advanceSeconds(seconds - 1);
         ticks(1);
         return ServedCounters.problems(sampler).stream()
-                .map(each -> String.join(" ", new TreeMap<>(each.labels()).values()))
+                .map(each -> String.join(
+                        " ", new TreeMap<>(each.labels()).headMap("workload").values()))
                 .toList();
     }
 }

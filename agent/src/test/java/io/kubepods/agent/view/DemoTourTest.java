@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -138,6 +139,32 @@ class DemoTourTest {
         assertEquals(0.25, ofExports("kubepods_container_memory_working_set_bytes") / limit, 0.01);
         assertEquals(0.88, ofExports("kubepods_container_memory_unreclaimable_max_ratio"), 0.01);
         assertEquals(List.of(), PodSearch.explain(Diagnosed.of(demo), "exports").problems());
+    }
+
+    @Test
+    void theGraphOfExportsHasItsThreeSpikes() {
+        long[] bytes = PodSearch.explain(Diagnosed.of(demo), "exports")
+                .history()
+                .get(0)
+                .workingSetBytes()
+                .values();
+        long high = 220 << 20;
+
+        assertEquals(
+                3,
+                IntStream.range(1, bytes.length)
+                        .filter(i -> bytes[i] > high && bytes[i - 1] < high)
+                        .count());
+    }
+
+    @Test
+    void theOverloadedCartLeadsTheDelays() throws IOException {
+        assertEquals(
+                List.of("cart"),
+                scrape("kubepods_container_cpu_throttle_delay_seconds").stream()
+                        .filter(each -> Double.isInfinite(each.value()))
+                        .map(each -> each.label("container"))
+                        .toList());
     }
 
     private static double ofExports(String metric) throws IOException {

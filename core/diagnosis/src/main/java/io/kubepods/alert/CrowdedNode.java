@@ -178,6 +178,7 @@ public final class CrowdedNode {
                         .lasted(),
                 (double) blame.waiting().size(),
                 true,
+                false,
                 Collections.min(histories, Comparator.comparing(ProblemHistory::quietFor))
                         .quietFor());
         return new Harm.Lasting(first.trigger(), labels(blame, first.labels().problem()), first.severity(), history);

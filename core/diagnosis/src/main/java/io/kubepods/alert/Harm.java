@@ -55,7 +55,8 @@ public sealed interface Harm {
 
         /** Keeps an open alert open, but opens none. */
         public Lasting unconfirmed() {
-            ProblemHistory last = new ProblemHistory(history.lasted(), history.value(), false, history.quietFor());
+            ProblemHistory last =
+                    new ProblemHistory(history.lasted(), history.value(), false, history.isRare(), history.quietFor());
             return new Lasting(trigger, labels, podUid, severity, limits, last, hasNoRoom);
         }
 

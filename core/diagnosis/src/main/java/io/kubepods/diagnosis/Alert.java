@@ -1,7 +1,5 @@
 package io.kubepods.diagnosis;
 
-import io.kubepods.measure.throttling.Delay;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,10 +68,5 @@ public enum Alert {
             case RESTARTS_WHILE_THROTTLED -> other == THROTTLED;
             default -> false;
         };
-    }
-
-    /** The time that a new agent may need to find the problem again, because the measurements are not saved. */
-    public Duration rediscovery() {
-        return Duration.ofMinutes(this == THROTTLED ? Delay.RARE_MINUTES : Delay.MINUTES);
     }
 }

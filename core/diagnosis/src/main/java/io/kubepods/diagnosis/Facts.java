@@ -71,12 +71,15 @@ public record Facts(
         public static final Network UNKNOWN = new Network(false, null, false, null, null);
     }
 
-    public record Files(List<Difference> differences, Set<Finding> findings, boolean isKubeletNewer) {
-        public static final Files UNKNOWN = new Files(List.of(), Set.of(), false);
+    public record Files(List<Difference> differences, Set<Finding> findings) {
+        public static final Files UNKNOWN = new Files(List.of(), Set.of());
     }
 
-    /** @param isConfirmed false while the kubelet may still be writing the files */
-    public record Difference(String file, String actual, String expected, boolean isConfirmed) {}
+    /**
+     * @param isConfirmed false while the kubelet may still be writing the files
+     * @param mayBeIntended true if the kubelet is too new for this agent to know the right value
+     */
+    public record Difference(String file, String actual, String expected, boolean isConfirmed, boolean mayBeIntended) {}
 
     /** Another pod of the node. */
     public record Neighbour(String pod, List<Measurements> running) {}

@@ -182,9 +182,10 @@ final class FactsCollector {
                         file.fileName(),
                         audit.content(file),
                         expected.accepted().toString(),
-                        audit.hasLastingDrift(file)));
+                        audit.hasLastingDrift(file),
+                        audit.mayBeIntended(file)));
             }
         }
-        return new Facts.Files(differences, audit.findings(), audit.isKubeletNewer());
+        return new Facts.Files(differences, audit.findings());
     }
 }

@@ -1,5 +1,6 @@
 package io.kubepods.ends.oom;
 
+import io.kubepods.model.kubelet.Pod;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -75,6 +76,15 @@ public final class DelayedCount {
     /** The value to export. */
     public long shown() {
         return shown;
+    }
+
+    boolean isOf(Pod pod) {
+        return podUid.equals(pod.uid()) && key.pod().equals(pod.name());
+    }
+
+    /** True if a scrape has seen all its OOMs. */
+    boolean isScraped() {
+        return scraped == count;
     }
 
     void addPod() {

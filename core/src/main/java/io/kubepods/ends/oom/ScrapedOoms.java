@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,10 +89,11 @@ public final class ScrapedOoms {
 
     /** Gives a series to each of the pod's containers that has a memory limit. Call also after the pod's last cgroup was deleted. */
     void podChanged(PodState state) {
-        Objects.requireNonNullElse(byPod.remove(state.uid()), List.<DelayedCount>of())
-                .forEach(DelayedCount::removePod);
+        List<DelayedCount> before = Objects.requireNonNullElse(byPod.remove(state.uid()), List.of());
+        before.forEach(DelayedCount::removePod);
         Pod pod = state.fromApi();
         if (pod != null && !state.isEmpty()) {
+            removeSeriesOfFormerWorkload(pod, before);
             List<DelayedCount> counts = pod.info()
                     .spec()
                     .allContainers()
@@ -101,6 +103,23 @@ public final class ScrapedOoms {
             counts.forEach(DelayedCount::addPod);
             byPod.put(state.uid(), counts);
         }
+    }
+
+    /** An orphaned or adopted pod begins again at 0. Only an OOM that no scrape has seen keeps its series. */
+    private void removeSeriesOfFormerWorkload(Pod pod, List<DelayedCount> zeros) {
+        Workload workload = Owner.of(pod).workload();
+        Stream.concat(zeros.stream(), withOoms.stream().filter(each -> each.isOf(pod)))
+                .filter(each -> !each.key().workload.equals(workload) && each.isScraped())
+                .toList()
+                .forEach(this::remove);
+    }
+
+    /** Returns true if the series had an OOM. */
+    private boolean remove(DelayedCount count) {
+        byKey.remove(count.key());
+        all.remove(count);
+        exported = null;
+        return withOoms.remove(count);
     }
 
     private static boolean canReachOwnLimit(Pod pod, ContainerSpec container) {
@@ -175,9 +194,7 @@ public final class ScrapedOoms {
             count.tick(podExists, now);
             hasChanged |= count.shown() != before;
             if (count.hasExpired(now)) {
-                byKey.remove(all.remove(i).key());
-                hasChanged |= withOoms.remove(count);
-                exported = null;
+                hasChanged |= remove(count);
             }
         }
         return hasChanged;

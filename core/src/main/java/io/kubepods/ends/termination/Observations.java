@@ -288,17 +288,22 @@ final class Observations {
     }
 
     Timeline timeline(ContainerState container) {
-        return timeline(seen(container), container.name(), clock.now());
+        SeenContainer seen = seen(container);
+        MemoryHistory withSpikes =
+                Objects.requireNonNullElse(container.memoryPeak().history(), seen.memory);
+        return timeline(seen, withSpikes, container.name(), clock.now());
     }
 
     List<Timeline> timelines(String uid, List<EndedContainer> containers, Instant end) {
         return containers.stream()
-                .flatMap(each ->
-                        find(uid, each.containerId()).map(seen -> timeline(seen, each.container(), end)).stream())
+                .flatMap(
+                        each -> find(uid, each.containerId())
+                                .map(seen -> timeline(seen, seen.memory, each.container(), end))
+                                .stream())
                 .toList();
     }
 
-    private Timeline timeline(SeenContainer seen, String name, Instant end) {
+    private Timeline timeline(SeenContainer seen, MemoryHistory memory, String name, Instant end) {
         Pod pod = pods.find(seen.podUid);
         Quantities requests = pod == null
                 ? Quantities.NONE
@@ -311,7 +316,7 @@ final class Observations {
                 ifSet(seen.limitBytes),
                 ifSet(requests.cpuMillis()),
                 ifSet(Math.round(1_000 * seen.limitCores)),
-                seen.memory.before(clock.nanos(end)),
+                memory.before(clock.nanos(end)),
                 seen.cpu.millicoresBefore(clock.nanos(end)),
                 seen.cpu.throttledPercentBefore(clock.nanos(end)),
                 floor(seen));

@@ -58,6 +58,7 @@ public final class Recovery {
                 || (isOwn ? isDeleted && isOver(end, pod, now) : isRetriedBy(end, pod));
         return isOwn || isOver
                 ? end.toBuilder()
+                        .workload(isOwn ? pod.workload() : end.workload())
                         .reviewed(isOwn ? pod.accepted() : end.acceptedIds(), isOver, isRaised)
                         .build()
                 : end;

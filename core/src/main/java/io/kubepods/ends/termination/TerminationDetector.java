@@ -85,7 +85,7 @@ final class TerminationDetector {
                 scanned.remove(uid);
             } else {
                 scan(pod, scanned.get(pod, scans, clock.now()), ooms);
-                log.updateAll(end -> Recovery.review(end, pod, clock.now()));
+                log.review(pod);
             }
         }
         scanned.endScan();

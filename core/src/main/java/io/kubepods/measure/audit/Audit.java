@@ -138,15 +138,15 @@ public final class Audit {
             verdicts[at] = Verdict.DIFFERS;
             differsSince[at] = now;
             hasJustChanged[at] = before == Verdict.AS_ASKED;
-        } else if (now - differsSince[at] >= confirmedAfterNanos && !isKubeletNewer()) {
+        } else if (now - differsSince[at] >= confirmedAfterNanos && !mayBeIntended(file)) {
             verdicts[at] = Verdict.DRIFT;
             hasJustChanged[at] &= now - differsSince[at] < SPEC_DELAY_NANOS;
         }
     }
 
-    /** True if the kubelet may write values that this agent does not expect. */
-    public boolean isKubeletNewer() {
-        return node != null && node.isKubeletNewer();
+    /** True if the kubelet may write values to this file that this agent does not expect. Every kubelet writes the spec's limit to memory.max. */
+    public boolean mayBeIntended(EnforcedFile file) {
+        return node != null && node.isKubeletNewer() && file != EnforcedFile.MEMORY_MAX;
     }
 
     public Verdict verdict(EnforcedFile file) {

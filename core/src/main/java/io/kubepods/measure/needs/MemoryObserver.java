@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Page cache fills any limit. So cache in use keeps a limit from falling, but raises it only if pages are read again and again.
  */
 public final class MemoryObserver {
-    /** A limit is too small if tasks wait for memory in more than this share of the time, with little cache left. */
-    private static final double STALLED = 0.01;
 
     /** The share of an amount that is negligible. */
     private static final double LITTLE = 0.1;
@@ -35,7 +33,6 @@ public final class MemoryObserver {
     /** After ten seconds a container is sampled every second, and after two minutes every 12 s. */
     private static final int SAMPLES_PER_AGE = 10;
 
-    private static final double NANOS_PER_MICRO = 1e3;
     private static final double NANOS_PER_MINUTE = 60e9;
 
     /** Usage and swap without cold cache. At least the working set, by which the kubelet chooses the pods to evict. */
@@ -43,6 +40,7 @@ public final class MemoryObserver {
 
     private final HighestOfHour withoutCache = new HighestOfHour(UsageObserver.WINDOW.toNanos());
     private final MinutesOfHour refaulting = new MinutesOfHour();
+    private final StallsAtLimit stalls = new StallsAtLimit();
     private final ReplacedFiles replaced = new ReplacedFiles();
 
     private boolean hasBegun;
@@ -149,14 +147,14 @@ public final class MemoryObserver {
         long perMinute = (long) ((use.refaulted - lastRefaulted) * NANOS_PER_MINUTE / nanos);
         boolean refaults = use.reclaimed > lastReclaimed && perMinute > LITTLE * Math.max(use.cache, FEW_BYTES);
         boolean isStalled =
-                lastStalled != Value.ABSENT && (use.stalledMicros - lastStalled) * NANOS_PER_MICRO > STALLED * nanos;
+                stalls.add(nanos, lastStalled == Value.ABSENT ? 0 : use.stalledMicros - lastStalled, wasAtLimit);
         refaulting.add(nanos, refaults && wasAtLimit);
         if (refaults && wasAtLimit && refaulting.count() >= REFAULTING_MINUTES) {
             shortage = Kind.REFAULTS;
             shortageAt = now;
             return use.coldCache + Math.min(perMinute, use.cache / 2);
         }
-        if (isStalled && wasAtLimit && use.cache < LITTLE * use.usage) {
+        if (isStalled && use.cache < LITTLE * use.usage) {
             shortage = Kind.MEMORY_PRESSURE;
             shortageAt = now;
             return use.coldCache;

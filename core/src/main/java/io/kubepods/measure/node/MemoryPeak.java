@@ -4,7 +4,9 @@ import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.LimitUse;
+import io.kubepods.measure.history.MemoryHistory;
 import io.kubepods.measure.history.RecentPeak;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the highest working set of one container, and the highest share of its limit that the kernel cannot free. Each tick adds the usage.
@@ -20,6 +22,11 @@ public final class MemoryPeak {
 
     /** In millionths of the limit. */
     private final RecentPeak unreclaimableShares = new RecentPeak();
+
+    /** Null before the first value. */
+    private @Nullable MemoryHistory history;
+
+    private long firstAt;
 
     // From the last read of memory.stat.
     private long inactiveFile = Value.ABSENT;
@@ -57,6 +64,11 @@ public final class MemoryPeak {
         }
         lowestUsage = Math.min(lowestUsage, usage);
         workingSets.add(now, workingSet());
+        if (history == null) {
+            history = new MemoryHistory(now);
+            firstAt = now;
+        }
+        history.add(now, workingSet());
 
         long unreclaimable = Math.max(0, workingSet() - reclaimableOfWorkingSet);
         double share = LimitUse.share(unreclaimable, limit);
@@ -69,6 +81,16 @@ public final class MemoryPeak {
     /** Leaves out the growth since the last read of memory.stat. */
     private long workingSet() {
         return Math.max(0, lowestUsage - inactiveFile);
+    }
+
+    /** The time since the first value; 0 before it. */
+    public long ageNanos(long now) {
+        return history == null ? 0 : now - firstAt;
+    }
+
+    /** The working sets with their spikes; null before the first value. Only for a graph, because a check would take a spike for a leak. */
+    public @Nullable MemoryHistory history() {
+        return history;
     }
 
     /** In bytes; {@link Value#ABSENT} if no value is recent. */

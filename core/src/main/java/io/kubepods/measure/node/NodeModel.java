@@ -238,6 +238,11 @@ public final class NodeModel {
         return nodeAsList().get(0);
     }
 
+    /** Like {@code node().memory()}, but cheap enough for each tick. */
+    public NodeMemory memory() {
+        return node.get(0).memory();
+    }
+
     /** For the metric tables, which take lists. It is the same list until the node changes. */
     public List<NodeState> nodeAsList() {
         if (isNodeOutdated) {

@@ -7,13 +7,19 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.MemoryPeak;
 
 /**
- * Reads a container's memory in each tick, for its {@link MemoryPeak}. These reads feed nothing else: in the history of memory, short spikes
+ * Reads a container's memory in each tick, for its {@link MemoryPeak}. These reads feed only gauges and graphs: in the history of memory, short spikes
  * would raise the recommended requests. They have no budget, because the same containers would lose their spikes each time.
  */
 final class MemoryPeakReader {
     private static final CgroupFile[] USAGE = {CgroupFile.MEMORY_CURRENT};
     private static final CgroupFile[] STAT_AND_USAGE = {CgroupFile.MEMORY_STAT, CgroupFile.MEMORY_CURRENT};
     private static final CgroupFile[] LIMIT = {CgroupFile.MEMORY_MAX};
+
+    /**
+     * If page cache fills the limit of all pods, only kubepods counts the hits, and a spike leaves the usage flat. Only a large container can hold
+     * that much cache. With this share of the node's memory, at most seven are read in each tick.
+     */
+    private static final int LARGE_IS_ONE_IN = 8;
 
     private final CgroupReader reader;
     private final CgroupSample sample = new CgroupSample();
@@ -22,8 +28,12 @@ final class MemoryPeakReader {
         this.reader = reader;
     }
 
-    /** Call after memory.events of the container and its pod were read. */
-    void read(ContainerState container, long now) {
+    /**
+     * Call after memory.events of the container and its pod were read.
+     *
+     * @param nodeMemory in bytes; not positive if it is unknown
+     */
+    void read(ContainerState container, long nodeMemory, long now) {
         if (container.isSandbox()
                 || container.isReplaced()
                 || !reader.readInto(sample, container.cgroup(), USAGE, now)) {
@@ -32,7 +42,9 @@ final class MemoryPeakReader {
         MemoryPeak peak = container.memoryPeak();
         long usage = sample.single(CgroupFile.MEMORY_CURRENT);
         long hits = container.limitHits();
-        if (peak.needsStat(usage, hits) && reader.readInto(sample, container.cgroup(), STAT_AND_USAGE, now)) {
+        boolean isLarge = nodeMemory > 0 && usage > nodeMemory / LARGE_IS_ONE_IN;
+        if ((isLarge || peak.needsStat(usage, hits))
+                && reader.readInto(sample, container.cgroup(), STAT_AND_USAGE, now)) {
             // Without inotify, nothing reports a resize. With it, these two lines read nothing.
             reader.read(container.pod().cgroups(), LIMIT, now);
             reader.read(container, LIMIT, now);

@@ -50,7 +50,7 @@ final class UsageReader {
         for (int i = 0; i < containers.size(); i++) {
             if (!isKnownSandbox(containers.get(i))) {
                 readCpu(containers.get(i), now);
-                memoryPeaks.read(containers.get(i), now);
+                memoryPeaks.read(containers.get(i), model.memory().total(), now);
             }
         }
         boolean sharesPodLimit = pod.isCpuLimitShared(); // needs the limits of all containers

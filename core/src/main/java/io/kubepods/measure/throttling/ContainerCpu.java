@@ -34,6 +34,8 @@ public final class ContainerCpu {
     /** The same by the pod's status, for a container that was there before the agent. */
     private OptionalLong startEndsByStatus = OptionalLong.empty();
 
+    private boolean wasBehindAfterStart;
+
     /** @param isSeenFromBirth true if the container was created after the previous tick, so that its counters were 0 then */
     public ContainerCpu(PodCpu pod, boolean isSeenFromBirth) {
         this.pod = pod;
@@ -65,9 +67,9 @@ public final class ContainerCpu {
         long throttledPeriods = Math.max(window.newThrottled(), pod.window().newThrottled());
         boolean wasCatchingUp = neighbours.addTick(now, counters.usageMicros(), throttledPeriods, limit.periodMicros());
         limitDelays.addTick(now, counters.usageMicros(), limit, sharesPodLimit, isStarting, wasCatchingUp);
-        if (now - startEndsByStatus.orElse(now) < 0) {
-            limitDelays.forgetStoppedTime(); // also that from before the API has answered
-        }
+        // The status may come late, so it also takes back what was seen before.
+        boolean hasStarted = !isStarting && now - startEndsByStatus.orElse(now) >= 0;
+        wasBehindAfterStart = hasStarted && (wasBehindAfterStart || limitDelays.isBehind());
         addToHistory(now, counters, sharesPodLimit);
     }
 
@@ -124,6 +126,11 @@ public final class ContainerCpu {
     /** The longest delay by a limit in the last minute; NaN if there was none, or the container did not catch up. */
     public double delaySeconds() {
         return limitDelays.seconds();
+    }
+
+    /** True if a limit has kept the container from catching up with its work in the last minute. A slow start does not count. */
+    public boolean isOverloaded() {
+        return wasBehindAfterStart && limitDelays.isAtLimit();
     }
 
     /** The delay by other work on the node. */

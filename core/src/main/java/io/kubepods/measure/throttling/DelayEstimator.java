@@ -81,10 +81,6 @@ public final class DelayEstimator {
     private double streakStopped;
     private boolean hasWholeStep;
 
-    // The throttled periods since the cgroup last caught up, for at most a minute.
-    private double behindPeriods;
-    private double behindStopped;
-
     // Fading sums of the steps outside long streaks. Calm periods are not throttled, and may be idle.
     private double calmPeriods;
     private double calmUsage;
@@ -148,14 +144,6 @@ public final class DelayEstimator {
         streakPeriods = stepThrottled + (isWhole ? streakPeriods : 0);
         streakStopped = stepStopped + (isWhole ? streakStopped : 0);
         hasWholeStep = isWhole;
-        addTimeBehind(/* hasCaughtUp= */ !isWhole && !isNearlyAlwaysThrottled());
-    }
-
-    private void addTimeBehind(boolean hasCaughtUp) {
-        double room = ThrottleWindow.LENGTH.toNanos() / 1e3 / period - stepThrottled;
-        double kept = hasCaughtUp || behindPeriods == 0 ? 0 : Math.max(0, Math.min(1, room / behindPeriods));
-        behindPeriods = kept * behindPeriods + stepThrottled;
-        behindStopped = kept * behindStopped + stepStopped;
     }
 
     private void estimateStreak() {
@@ -198,7 +186,6 @@ public final class DelayEstimator {
     private void forget() {
         clearStep();
         streakPeriods = streakStopped = 0;
-        behindPeriods = behindStopped = 0;
         hasWholeStep = false;
         calmPeriods = calmUsage = scatteredPeriods = 0;
         watched = throttled = paused = 0;
@@ -207,11 +194,6 @@ public final class DelayEstimator {
     /** The delay of the streak that ended in the last tick, or {@link #AT_LIMIT_SECONDS}; 0 if there is neither. */
     double seconds() {
         return seconds;
-    }
-
-    /** The time for which the quota has stopped the cgroup since it last caught up, within the last minute. */
-    double secondsBehind() {
-        return behindPeriods == 0 ? 0 : behindPeriods * pause(behindStopped / behindPeriods) / 1e6;
     }
 
     /** The limit under which that streak's work would not have waited. */

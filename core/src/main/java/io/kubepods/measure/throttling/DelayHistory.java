@@ -14,7 +14,6 @@ public final class DelayHistory {
 
     final DelayEstimator estimator;
     private final RecentMaxima lastMinute = new RecentMaxima(13, Duration.ofSeconds(5));
-    private final RecentMaxima stopsOfLastMinute = new RecentMaxima(14, Duration.ofSeconds(5)); // outlasts lastMinute
     private final RecentMaxima minutes = new RecentMaxima(Delay.RARE_MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima burstCores = new RecentMaxima(Delay.MINUTES, Duration.ofMinutes(1));
     private final RecentMaxima rareBurstCores = new RecentMaxima(Delay.RARE_MINUTES, Duration.ofMinutes(1));
@@ -43,9 +42,6 @@ public final class DelayHistory {
         pendingSeconds = 0;
         now = time;
         isAtLimit = estimator.isAtLimit() && window.hasWaited() && !hasEndedLongStreak();
-        if (!isStarting) {
-            addStopped(window);
-        }
         double seconds = estimator.seconds();
         if (seconds < DelayEstimator.AT_LIMIT_SECONDS) {
             seconds = Math.min(seconds, window.throttledMicros() / 1e6);
@@ -61,15 +57,6 @@ public final class DelayHistory {
         }
         pendingSeconds = isStarting ? 0 : seconds;
         pendingCores = estimator.burstCores();
-    }
-
-    /** Under a limit that it shares, the container may have waited less than its pod. */
-    private void addStopped(ThrottleWindow window) {
-        double estimate = estimator.seconds() < DelayEstimator.AT_LIMIT_SECONDS ? estimator.seconds() : 0;
-        double stopped = Math.min(Math.max(estimate, estimator.secondsBehind()), window.throttledMicros() / 1e6);
-        if (stopped > 0) {
-            stopsOfLastMinute.add(now, stopped);
-        }
     }
 
     private void keepPending() {
@@ -94,13 +81,9 @@ public final class DelayHistory {
         return isAtLimit || longest >= DelayEstimator.AT_LIMIT_SECONDS ? Double.NaN : longest;
     }
 
-    /** Like {@link #seconds}, but a streak that has not ended counts with all its pauses. The container's start does not count. */
-    double stoppedSeconds() {
-        return stopsOfLastMinute.highest(now);
-    }
-
-    void forgetStoppedTime() {
-        stopsOfLastMinute.clear();
+    /** Like {@link #isAtLimit}, but false as soon as the container has caught up. */
+    boolean isBehind() {
+        return isAtLimit;
     }
 
     /** The limit that its recurring bursts need; 0 if none was delayed. */

@@ -61,22 +61,9 @@ public final class LimitDelays {
         return longest > 0 && window.hasThrottling() ? longest : Double.NaN;
     }
 
-    /**
-     * The time for which a limit has stopped a container that {@linkplain #isAtLimit does not catch up}, within the last minute; NaN during its
-     * start. Its clients may wait for a shorter or a longer time.
-     */
-    public double stoppedSeconds() {
-        double longest = Math.max(own == null ? 0 : own.stoppedSeconds(), byPod == null ? 0 : byPod.stoppedSeconds());
-        return longest > 0 ? longest : Double.NaN;
-    }
-
-    void forgetStoppedTime() {
-        if (own != null) {
-            own.forgetStoppedTime();
-        }
-        if (byPod != null) {
-            byPod.forgetStoppedTime();
-        }
+    /** Like {@link #isAtLimit}, but false as soon as the container has caught up. */
+    boolean isBehind() {
+        return (own != null && own.isBehind()) || (byPod != null && byPod.isBehind());
     }
 
     public @Nullable Delay own() {

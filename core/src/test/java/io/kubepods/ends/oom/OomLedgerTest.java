@@ -401,6 +401,23 @@ class OomLedgerTest extends NodeScenario {
         assertEquals("1 container_limit=1", oom.shown("shop-0"));
     }
 
+    /** Another thread of the victim hits the limit while the group is killed. */
+    @Test
+    void aSecondOomEventDuringAGroupKillIsNoOtherOom() {
+        oom.twoContainers("max");
+        oom.ooms(containerPath(1, 2), 1);
+        oom.victims(containerPath(1, 2), 1);
+        oom.tick();
+        oom.groupKill(containerPath(1, 2));
+        oom.victims(containerPath(1, 2), 2);
+        oom.ooms(containerPath(1, 2), 1);
+        oom.remove(containerPath(1, 2));
+        oom.remove(containerPath(1, 1));
+        oom.settle();
+        assertEquals("3 container_limit=1", oom.shown("shop-0/log"));
+        assertEquals("0", oom.shown("shop-0"));
+    }
+
     /** The container is removed after the tick has listed it and before it is read. The next tick finds it removed. */
     @Test
     void containerRemovedWhileItIsRead() {

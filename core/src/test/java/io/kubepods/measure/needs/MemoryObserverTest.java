@@ -232,6 +232,24 @@ class MemoryObserverTest {
         assertFalse(limit().basis().kind().isLowerBound());
     }
 
+    /** A JVM touches its limit before each collection, and then waits for a moment. */
+    @ParameterizedTest
+    @CsvSource({"5, 90, false", "2, 90, false", "90, 90, false", "5, 345, true", "90, 345, true"})
+    void aShortageDoesNotDependOnTheScrapes(int scrapeSeconds, long stalledMillis, boolean isShort) {
+        limitNow = 512 * MIB;
+        for (int second = 0; second <= 540; second++) {
+            if (second % 15 == 7) {
+                use.limitHits++;
+                use.stalledMicros += 1_000 * stalledMillis;
+            }
+            if (second % scrapeSeconds == 0) {
+                sample(second, 490, 4);
+            }
+        }
+
+        assertEquals(isShort, limit().basis().kind() == Kind.MEMORY_PRESSURE);
+    }
+
     @Test
     void newContainersAreSampledMoreOften() {
         assertTrue(observer.needsSample(0, true));

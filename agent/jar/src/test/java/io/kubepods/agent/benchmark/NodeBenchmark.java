@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>{@code benchmark.pods}, 250 by default, and {@code benchmark.nodes}, {@code calm,churn} by default. {@code jvms} is a calm node with a JVM in each pod.
  *       {@code limited} is a calm node on which every container has a CPU limit, and few are throttled. {@code crowded} is the same, but five containers wait for CPUs.
  *   <li>{@code benchmark.other}: built checkouts of other versions, separated by commas. Each runs with the options of its own image.
- *   <li>{@code benchmark.formats=TEXT,PROTOBUF} runs one agent for each format, and {@code benchmark.profiles=lean,alerts} one more for each
+ *   <li>{@code benchmark.formats=TEXT,PROTOBUF} runs one agent for each format, and {@code benchmark.profiles=lean,essential} one more for each
  *       profile.
  *   <li>{@code benchmark.jvm} adds JVM options, and {@code benchmark.awake=false} leaves out {@link AwakeCpus}.
  * </ul>

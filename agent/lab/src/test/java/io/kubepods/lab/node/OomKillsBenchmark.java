@@ -130,8 +130,8 @@ class OomKillsBenchmark {
     }
 
     private List<Sample> highest() {
-        return series.keySet().stream()
-                .map(each -> new Sample(each.name(), each.labels(), series.get(each)))
+        return series.entrySet().stream()
+                .map(each -> new Sample(each.getKey().name(), each.getKey().labels(), each.getValue()))
                 .toList();
     }
 

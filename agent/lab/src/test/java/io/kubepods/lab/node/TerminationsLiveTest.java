@@ -55,8 +55,10 @@ class TerminationsLiveTest {
 
     @Test
     void theEvictedPodIsInMetricsTopAndExplain() throws IOException {
-        assertTrue(lab.text("metrics")
-                .contains("kubepods_pod_evictions_total{namespace=\"ends\",pod=\"victim\",resource=\"memory\"} 1"));
+        assertTrue(
+                lab.text("metrics")
+                        .contains(
+                                "kubepods_pod_evictions_total{namespace=\"ends\",pod=\"victim\",resource=\"memory\",workload=\"victim\",workload_kind=\"Pod\"} 1"));
         assertTrue(ReportJson.read(lab.text("node"), NodeReport.class).containers().stream()
                 .anyMatch(row -> row.pod().equals("victim") && row.trouble() > 0));
         List<Problem> problems =
@@ -99,8 +101,8 @@ class TerminationsLiveTest {
     @Test
     void anEvictedPodLosesItsRank() throws IOException {
         String metrics = lab.text("metrics");
-        assertTrue(metrics.contains("kubepods_pod_eviction_rank{namespace=\"ends\",pod=\"modest\"}"));
-        assertFalse(metrics.contains("kubepods_pod_eviction_rank{namespace=\"ends\",pod=\"crashing\"}"));
+        assertTrue(metrics.contains("kubepods_pod_eviction_rank{namespace=\"ends\",pod=\"modest\""));
+        assertFalse(metrics.contains("kubepods_pod_eviction_rank{namespace=\"ends\",pod=\"crashing\""));
     }
 
     /** Returns the agent's order of the test's pods, by the second. */

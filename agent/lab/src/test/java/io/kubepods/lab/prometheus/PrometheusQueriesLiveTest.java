@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +53,7 @@ class PrometheusQueriesLiveTest {
                             + ") and on (pod) kubepods_pod_info{workload=~'pricing|invoices|suggest'})"));
 
             String byWorkload = queries.stream()
-                    .filter(query -> query.contains("group_left (workload)"))
+                    .filter(query -> query.startsWith("sum by (cluster, namespace, workload)"))
                     .findFirst()
                     .orElseThrow();
             assertEquals(
@@ -63,12 +64,10 @@ class PrometheusQueriesLiveTest {
     }
 
     @Test
-    void theRecipeForTheLabelNodeAddsIt(@TempDir Path directory) throws Exception {
-        String relabeling = Files.readAllLines(Repository.path("docs/tasks.md")).stream()
-                .filter(line -> line.contains("targetLabel: node"))
-                .findFirst()
-                .orElseThrow()
-                .replace("Label", "_label");
+    void theShippedScrapeConfigAddsTheNode(@TempDir Path directory) throws Exception {
+        String relabelings = Files.readAllLines(Repository.path("deploy/scrape-config.yaml")).stream()
+                .filter(line -> line.contains("target_label"))
+                .collect(Collectors.joining("\n"));
         String job = """
                 - job_name: agent
                   honor_labels: true
@@ -78,9 +77,11 @@ class PrometheusQueriesLiveTest {
                 """;
         try (RunningJar demo = RunningJar.start("--demo", "--metrics.profile=essential");
                 RunningPrometheus prometheus = new RunningPrometheus(
-                        directory, RunningPrometheus.EACH_SECOND + job.formatted(demo.port(), relabeling))) {
+                        directory, RunningPrometheus.EACH_SECOND + job.formatted(demo.port(), relabelings))) {
             prometheus.awaitScrapes(2);
-            assertEquals("1", prometheus.query("count(sum by (node) (kubepods_ooms_total{node='worker-1'}))"));
+            String query =
+                    "sum by (node) (%1$s) == bool on (node) sum by (node) (%1$s{node='worker-1', instance='worker-1'})";
+            assertEquals("1", prometheus.query(query.formatted("kubepods_container_memory_working_set_bytes")));
         }
     }
 

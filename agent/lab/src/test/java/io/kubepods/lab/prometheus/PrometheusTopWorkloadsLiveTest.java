@@ -23,14 +23,10 @@ class PrometheusTopWorkloadsLiveTest {
             tests:
               - interval: 5m
                 input_series:
-                  - {series: 'kubepods_pod_info{instance="a", namespace="shop", pod="worker-0", workload="worker"}', values: 1x300}
-                  - {series: 'kubepods_pod_info{instance="a", namespace="shop", pod="api-old", workload="api"}', values: 1x155 stale}
-                  - {series: 'kubepods_pod_info{instance="a", namespace="shop", pod="api-new", workload="api"}', values: _x156 1x144}
-                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="worker-0", container="c"}', values: 1x300}
-                  - {series: 'kubepods_container_cpu_throttle_ratio_by_pod{instance="a", namespace="shop", pod="worker-0", container="c"}', values: 0.02x300}
-                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-old", container="c"}', values: 0.5x155 stale}
-                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-new", container="c"}', values: _x156 0x144}
-                  - {series: 'kubepods_pod_info{instance="b", namespace="shop", pod="db-0", workload="db"}', values: 1x300}
+                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 1x300}
+                  - {series: 'kubepods_container_cpu_throttle_ratio_by_pod{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 0.02x300}
+                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-old", workload="api", container="c"}', values: 0.5x155 stale}
+                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-new", workload="api", container="c"}', values: _x156 0x144}
                   - {series: 'kubepods_ooms_total{%1$s, workload="api"}', values: _x49 0 1x9 4x95 stale}
                   - {series: 'kubepods_ooms_total{%2$s, workload="api"}', values: _x199 0 1x100}
                   - {series: 'kubepods_ooms_total{%3$s, workload="db"}', values: _x19 0 1 2 3x30 stale _x45 0 1 2 3x198}

@@ -135,7 +135,7 @@ class DiskSpaceTest {
         change("shared", pod -> pod.withObject("/spec").put("priority", 2_000_000_000));
         minutes(1, (summary, minute) -> {});
         assertVerdict("", "shared");
-        assertFalse(metrics().contains("storage_limit_bytes{namespace=\"shop\",pod=\"shared\"}"));
+        assertFalse(metrics().contains("storage_limit_bytes{namespace=\"shop\",pod=\"shared\""));
         status = yaml("capacity: {cpu: 1}");
         minutes(1, (summary, minute) -> {});
         assertVerdict("", "container");
@@ -292,7 +292,7 @@ class DiskSpaceTest {
             assertVerdict("", pod);
             assertEquals(1, notChecked(pod).size(), pod);
         }
-        assertFalse(metrics().contains("storage_usage_bytes{namespace=\"shop\",pod=\"container\"}"));
+        assertFalse(metrics().contains("storage_usage_bytes{namespace=\"shop\",pod=\"container\""));
     }
 
     @Test

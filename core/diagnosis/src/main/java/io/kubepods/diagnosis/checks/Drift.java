@@ -15,7 +15,7 @@ public final class Drift implements Check {
                         "drift",
                         Scope.POD_AND_CONTAINERS,
                         "A kernel file of the pod or a container does not match the spec in two reads in a row. The agent allows 30 s for a resize that it has not seen yet."
-                                + " It is only a note if the kubelet's version is too new for this agent.",
+                                + " If the kubelet's version is too new for this agent, files other than memory.max give only a note.",
                         "Find out what wrote it: a tool on the node, an NRI plugin, or a resize that failed. A new pod gets the spec's values.")
                 .alerts(Trigger.afterMinutes(Alert.PROBLEM, 29));
     }
@@ -26,12 +26,14 @@ public final class Drift implements Check {
             return Result.unknown("the spec", "the agent does not have it");
         }
         List<Facts.Difference> all = facts.files().differences();
-        if (facts.files().isKubeletNewer() && !all.isEmpty()) {
-            return Result.of(describe(facts, all)
-                    .evidence("The kubelet is newer than this agent knows, so this may be intended."));
-        }
         List<Facts.Difference> confirmed =
                 all.stream().filter(Facts.Difference::isConfirmed).toList();
+        List<Facts.Difference> doubtful =
+                all.stream().filter(Facts.Difference::mayBeIntended).toList();
+        if (confirmed.isEmpty() && !doubtful.isEmpty()) {
+            return Result.of(describe(facts, doubtful)
+                    .evidence("The kubelet is newer than this agent knows, so this may be intended."));
+        }
         if (confirmed.isEmpty()) {
             return all.isEmpty()
                     ? Result.FINE

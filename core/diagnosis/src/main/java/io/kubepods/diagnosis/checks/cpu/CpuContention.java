@@ -103,7 +103,7 @@ public final class CpuContention implements Check {
                 .history(
                         waitsMuch
                                 ? ProblemHistory.UNKNOWN
-                                : new ProblemHistory(recurring.lasted(), null, false, recurring.quietFor()))
+                                : new ProblemHistory(recurring.lasted(), null, false, false, recurring.quietFor()))
                 .evidence(recurring.evidence())
                 .evidence(waitsMuch ? "It waited " + percent(share) + " of the last minute for CPUs." : "")
                 .evidence(facts.node().cpuWords().users(facts.pod()))

@@ -128,6 +128,7 @@ final class LimitDelay {
                 recurring.lasted(),
                 seconds() < DelayEstimator.AT_LIMIT_SECONDS ? Math.round(100 * seconds()) / 100.0 : 0,
                 true,
+                recurring.isRare(),
                 recurring.quietFor());
     }
 

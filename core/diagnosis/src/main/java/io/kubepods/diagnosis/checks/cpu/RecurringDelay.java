@@ -86,6 +86,11 @@ final class RecurringDelay {
                 .count());
     }
 
+    /** True if fewer than a third of the recent minutes have the delay. */
+    boolean isRare() {
+        return 3 * history.delayed(Delay.MINUTES).size() < Math.min(Delay.MINUTES, minutes.size());
+    }
+
     double severity(double seconds) {
         return Math.min(Problem.WORST_WARNING, Problem.WARNING + 10 * Math.log(seconds / threshold));
     }
