@@ -7,7 +7,7 @@ tests:
   input_series:
   - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", to_old_limit="requests.memory", limit="1Gi", namespace="shop", workload_kind="Deployment", workload="web", container="c", cluster="eu", label_team="pay", pod="a"}', values: '1 stale'}
   - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", to_old_limit="requests.memory", limit="1Gi", namespace="shop", workload_kind="Deployment", workload="web", container="c", cluster="eu", label_team="pay", pod="a"}', values: '2147483648 stale'}
-  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", to_old_limit="requests.memory", limit="1Gi", namespace="shop", workload_kind="Deployment", workload="web", container="c", cluster="eu", label_team="pay", pod="b"}', values: '1 stale'}
+  - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", to_old_limit="requests.memory", limit="1Gi", namespace="shop", workload_kind="Deployment", workload="web", container="c", cluster="eu", label_team="pay", pod="b"}', values: '2 stale'}
   - {series: 'kubepods_alert{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", to_old_limit="requests.memory", limit="1Gi", namespace="shop", workload_kind="Deployment", workload="web", container="c", cluster="eu", label_team="pay", leak="true", pod="c"}', values: '1 stale'}
   - {series: 'kubepods_alert_recommended_bytes{alert="oom", problem="oom_killed", cause="container_limit", setting="limits.memory", to_old_limit="requests.memory", limit="1Gi", namespace="shop", workload_kind="Deployment", workload="web", container="c", cluster="eu", label_team="pay", leak="true", pod="c"}', values: '2147483648 stale'}
   alert_rule_test:
@@ -17,12 +17,12 @@ tests:
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", to_old_limit: "requests.memory", limit: "1Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", cluster: "eu", label_team: "pay", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
-        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). One of the pods is b. Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", to_old_limit: "requests.memory", limit: "1Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", cluster: "eu", label_team: "pay", leak: "true", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
-        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). Its memory was still growing. Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 1Gi (container_limit). One of the pods is b. Its memory was still growing. Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
   - {alertname: KubepodsOom, eval_time: 31m}
 # Only the newest limit has an alert.
@@ -39,7 +39,7 @@ tests:
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", limit: "200Mi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
-        description: "The kernel killed a process at a memory limit of 200Mi (container_limit). Raise limits.memory to 400Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 200Mi (container_limit). One of the pods is b. Raise limits.memory to 400Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 # The warning ends with the loop.
 - interval: 1m
@@ -55,7 +55,7 @@ tests:
     - exp_labels: {alert: "oom_loop", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", limit: "96Mi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: critical}
       exp_annotations:
         summary: "Container c of Deployment shop/web keeps running out of memory."
-        description: "It was killed at least three times at a memory limit of 96Mi (container_limit). Raise limits.memory to 200Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "It was killed at least three times at a memory limit of 96Mi (container_limit). One of the pods is a. Raise limits.memory to 200Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
   - {alertname: KubepodsOom, eval_time: 6m}
 - interval: 1m
@@ -126,12 +126,12 @@ tests:
     - exp_labels: {alert: "pod_down", setting: "limits.cpu", limit: "20m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
-        description: "At least one pod is affected. It was throttled. Raise limits.cpu to 1000m. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "At least one pod is affected. One of the pods is a. It was throttled. Raise limits.cpu to 1000m. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
     - exp_labels: {alert: "pod_down", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
-        description: "At least one pod is affected. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "At least one pod is affected. One of the pods is c. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
 - interval: 1m
   input_series:
@@ -143,7 +143,7 @@ tests:
     - exp_labels: {alert: "oom", problem: "killed", cause: "unknown", namespace: "shop", workload_kind: "Pod", workload: "p", severity: warning}
       exp_annotations:
         summary: "Pod shop/p probably ran out of memory."
-        description: "The agent does not know which limit was hit. Run: kubectl kubepods explain Pod/p -n shop --since 1d"
+        description: "The agent does not know which limit was hit. One of the pods is p. Run: kubectl kubepods explain Pod/p -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
   - {alertname: KubepodsOom, eval_time: 31m}
 - interval: 1m
@@ -219,7 +219,7 @@ tests:
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="evicted", pod="web-0", namespace="shop", workload_kind="Deployment", workload="web", service_instance_id="a", k8s_pod_name="agent-a", zone="a", instance_type="a"}', values: '1'}
-  - {series: 'kubepods_alert{alert="evicted", pod="web-1", namespace="shop", workload_kind="Deployment", workload="web", service_instance_id="b", k8s_pod_name="agent-b", zone="b", instance_type="b"}', values: '1'}
+  - {series: 'kubepods_alert{alert="evicted", pod="web-1", namespace="shop", workload_kind="Deployment", workload="web", service_instance_id="b", k8s_pod_name="agent-b", zone="b", instance_type="b"}', values: '2'}
   promql_expr_test:
   - {expr: 'count(ALERTS{alertname="KubepodsPodEvicted"})', eval_time: 1m, exp_samples: [{labels: '{}', value: 1}]}
 # A Guaranteed pod needs both fields. The delay is that of its own cluster.
@@ -249,7 +249,7 @@ tests:
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", also: "requests.memory", limit: "256Mi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
-        description: "The kernel killed a process at a memory limit of 256Mi (container_limit). Raise limits.memory and requests.memory to 512Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 256Mi (container_limit). One of the pods is a. Raise limits.memory and requests.memory to 512Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 # The fix is only a runtime's option.
 - interval: 1m
@@ -262,7 +262,7 @@ tests:
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "-XX:MaxRAMPercentage", option: "-XX:MaxRAMPercentage=75", limit: "2Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
-        description: "The kernel killed a process at a memory limit of 2Gi (container_limit). Set -XX:MaxRAMPercentage=75. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 2Gi (container_limit). One of the pods is a. Set -XX:MaxRAMPercentage=75. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 # The same for CPU.
 - interval: 1m
@@ -309,7 +309,7 @@ tests:
     - exp_labels: {alert: "pod_down", setting: "requests.cpu", request: "100m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
-        description: "At least one pod is affected. It waited for CPUs that other work used. Raise requests.cpu. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "At least one pod is affected. One of the pods is a. It waited for CPUs that other work used. Raise requests.cpu. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
 # An alert without a value is not hidden by that about the old limit.
 - interval: 1m
@@ -324,12 +324,12 @@ tests:
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", limit: "2Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
-        description: "The kernel killed a process at a memory limit of 2Gi (container_limit). Raise limits.memory to 4096Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 2Gi (container_limit). One of the pods is a. Raise limits.memory to 4096Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", no_room: "true", limit: "4Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
-        description: "The kernel killed a process at a memory limit of 4Gi (container_limit). The node is too small for a higher memory limit. Use larger nodes, or let the program use less. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit of 4Gi (container_limit). One of the pods is b. The node is too small for a higher memory limit. Use larger nodes, or let the program use less. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
 # Batch pods without an owner get an alert for each limit, which names a pod.
 - interval: 1m
@@ -414,7 +414,7 @@ tests:
 # A pod that is down has the reason of its status.
 - interval: 1m
   input_series:
-  - {series: 'kubepods_alert{alert="pod_down", cause="ImagePullBackOff", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '1'}
+  - {series: 'kubepods_alert{alert="pod_down", cause="ImagePullBackOff", namespace="shop", pod="a", workload_kind="Deployment", workload="web", container="c"}', values: '1'}
   alert_rule_test:
   - eval_time: 1m
     alertname: KubepodsPodDown
@@ -422,7 +422,7 @@ tests:
     - exp_labels: {alert: "pod_down", cause: "ImagePullBackOff", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
-        description: "Its status showed ImagePullBackOff. At least one pod is affected. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "Its status showed ImagePullBackOff. At least one pod is affected. One of the pods is a. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
 
 # A node's OOM names its own victims.
@@ -520,17 +520,17 @@ tests:
     - exp_labels: {alert: evicted, problem: evicted, resource: memory, namespace: shop, workload_kind: StatefulSet, workload: db, severity: warning}
       exp_annotations:
         summary: "A kubelet has evicted a pod of StatefulSet shop/db."
-        description: "The node was short of memory. Pod db-0 requested 5Gi, but used 15Gi. Raise its requests.memory. Run: kubectl kubepods explain StatefulSet/db -n shop --since 1d"
+        description: "The node was short of memory. Pod db-0 requested 5Gi, but used 15Gi. Raise its requests.memory. One of the pods is db-0. Run: kubectl kubepods explain StatefulSet/db -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
     - exp_labels: {alert: evicted, problem: evicted, resource: ephemeral-storage, namespace: shop, workload_kind: StatefulSet, workload: db, severity: warning}
       exp_annotations:
         summary: "A kubelet has evicted a pod of StatefulSet shop/db."
-        description: "It exceeded a storage limit, or the node was short of disk space. Run: kubectl kubepods explain StatefulSet/db -n shop --since 1d"
+        description: "It exceeded a storage limit, or the node was short of disk space. One of the pods is db-1. Run: kubectl kubepods explain StatefulSet/db -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
     - exp_labels: {alert: evicted, problem: evicted, resource: memory, namespace: shop, workload_kind: StatefulSet, workload: modest, severity: warning}
       exp_annotations:
         summary: "A kubelet has evicted a pod of StatefulSet shop/modest."
-        description: "The node was short of memory. Run: kubectl kubepods explain StatefulSet/modest -n shop --since 1d"
+        description: "The node was short of memory. One of the pods is modest-0. Run: kubectl kubepods explain StatefulSet/modest -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
 # A resize in minute 3 does not reach the kernel. The advice from before does not return with the next kills.
 - interval: 1m
@@ -548,7 +548,7 @@ tests:
     - exp_labels: {alert: oom, cause: pod_limit, namespace: shop, workload_kind: StatefulSet, workload: api, container: c, severity: warning}
       exp_annotations:
         summary: "Container c of StatefulSet shop/api ran out of memory."
-        description: "The kernel killed a process at a memory limit (pod_limit). Run: kubectl kubepods explain StatefulSet/api -n shop --since 1d"
+        description: "The kernel killed a process at a memory limit (pod_limit). One of the pods is api-0. Run: kubectl kubepods explain StatefulSet/api -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
   - eval_time: 12m
     alertname: KubepodsOomLoop
@@ -556,7 +556,7 @@ tests:
     - exp_labels: {alert: oom_loop, cause: pod_limit, namespace: shop, workload_kind: StatefulSet, workload: api, container: c, severity: critical}
       exp_annotations:
         summary: "Container c of StatefulSet shop/api keeps running out of memory."
-        description: "It was killed at least three times at a memory limit (pod_limit). Run: kubectl kubepods explain StatefulSet/api -n shop --since 1d"
+        description: "It was killed at least three times at a memory limit (pod_limit). One of the pods is api-0. Run: kubectl kubepods explain StatefulSet/api -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
 - name: an agent that is down, one without an address, and a node without one
   interval: 1m
@@ -619,3 +619,27 @@ tests:
   - expr: max by (alertname, recommended) (count_over_time(ALERTS[1h]))
     eval_time: 40m
     exp_samples: [{labels: '{alertname="KubepodsOom"}', value: 41}]
+# A loop names a pod of the last five minutes, and its node. The labels stay the same, so Alertmanager sends no new message.
+- interval: 1m
+  input_series:
+  - {series: 'kubepods_alert{alert="oom_loop", cause="failed_resize", namespace="ops", workload_kind="DaemonSet", workload="logs", container="c", pod="logs-old", node="n1"}', values: '9x4 stale'}
+  - {series: 'kubepods_alert{alert="oom_loop", cause="failed_resize", namespace="ops", workload_kind="DaemonSet", workload="logs", container="c", pod="logs-new", node="n2"}', values: '_x6 3x10'}
+  alert_rule_test:
+  - alertname: KubepodsOomLoop
+    eval_time: 3m
+    exp_alerts:
+    - exp_labels: {alert: "oom_loop", cause: "failed_resize", namespace: "ops", workload_kind: "DaemonSet", workload: "logs", container: "c", severity: critical}
+      exp_annotations:
+        summary: "Container c of DaemonSet ops/logs keeps running out of memory."
+        description: "It was killed at least three times at its old memory limit, because a resize has not reached the kernel. One of the pods is logs-old on node n1. Replace the pod. Check first that its template has the new limit too. Run: kubectl kubepods explain DaemonSet/logs -n ops --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+  - alertname: KubepodsOomLoop
+    eval_time: 12m
+    exp_alerts:
+    - exp_labels: {alert: "oom_loop", cause: "failed_resize", namespace: "ops", workload_kind: "DaemonSet", workload: "logs", container: "c", severity: critical}
+      exp_annotations:
+        summary: "Container c of DaemonSet ops/logs keeps running out of memory."
+        description: "It was killed at least three times at its old memory limit, because a resize has not reached the kernel. One of the pods is logs-new on node n2. Replace the pod. Check first that its template has the new limit too. Run: kubectl kubepods explain DaemonSet/logs -n ops --since 1d"
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+  promql_expr_test:
+  - {expr: 'changes(ALERTS_FOR_STATE{alertname="KubepodsOomLoop"}[15m]) + count_over_time(ALERTS_FOR_STATE[15m]) == bool 13', eval_time: 12m, exp_samples: [{labels: '{alertname="KubepodsOomLoop", alert="oom_loop", cause="failed_resize", namespace="ops", workload_kind="DaemonSet", workload="logs", container="c", severity="critical"}', value: 1}]}

@@ -1,5 +1,6 @@
-@param io.kubepods.report.AdviceReport advice
-@template.Subpage(title = "Recommended resources", main = @`
+@param AdvicePage page
+!{var advice = page.advice();}
+@template.Subpage(title = "Recommended resources", time = page.time(), main = @`
   @for(var group : AdviceText.groups(advice))
     <h2>${group.heading()}</h2>
     <table class="advice">

@@ -5,5 +5,5 @@
   <th scope="col">${title}</th>
 @else
   !{String sort = order == query.order() ? "descending" : null;}
-  <th scope="col" aria-sort="${sort}"><a href="${query.link(order, query.isAll())}">${title}</a></th>
+  <th scope="col" aria-sort="${sort}"><button form="filter" name="sort" value="${NodeQuery.label(order)}">${title}</button></th>
 @endif

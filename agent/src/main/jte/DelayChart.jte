@@ -12,7 +12,7 @@
       <text x="${Chart.LEFT - 6}" y="${amount.position() + 4}" text-anchor="end">${amount.text()}</text>
     @endfor
     <text x="${Chart.LEFT}" y="${Chart.BOTTOM + 16}" text-anchor="middle">${io.kubepods.measure.throttling.Delay.MINUTES} min ago</text>
-    <text x="${Chart.RIGHT}" y="${Chart.BOTTOM + 16}" text-anchor="middle">now</text>
+    <text x="${Chart.RIGHT}" y="${Chart.BOTTOM + 16}" text-anchor="middle">latest</text>
     @for(var bar : chart.bars())
       <rect class="${bar.cssClass()}" x="${bar.x()}" y="${Chart.BOTTOM - bar.height()}" width="${DelayChart.BAR_WIDTH}" height="${bar.height()}"/>
     @endfor

@@ -12,7 +12,7 @@
       <a href="/?view=advice">recommended resources</a>
     </p>
   </header>
-  <form role="search">
+  <form id="filter" role="search" autocomplete="off">
     <label>Namespace <select name="namespace">
       <option value="">all</option>
       @for(String name : page.namespaces())
@@ -20,10 +20,14 @@
       @endfor
     </select></label>
     <label>Name <input name="find" type="search" value="${query.find()}"></label>
-    <input type="hidden" name="sort" value="${NodeQuery.label(query.order())}">
-    <button>Filter</button> <span id="state"></span>
+    @if(query.isAll())
+      <input type="hidden" name="all" value="1">
+    @endif
+    <button name="sort" value="${NodeQuery.label(query.order())}">Filter</button>
+    <span id="silent" role="status" hidden>The agent does not answer, so the list is old.</span>
   </form>
   <main id="live">
+    @template.Made(page.node().time())
     <dl id="summary">
       @for(var fact : page.summary(selected).entrySet())
         <div><dt>${fact.getKey()}</dt><dd>${fact.getValue().isBlank() ? "unknown" : fact.getValue()}</dd></div>
@@ -34,6 +38,8 @@
         The agent finds no pods on this machine. Either no kubelet runs here, or <code>--path.cgroupfs</code> is not the node's cgroup tree.
         To try the agent without a cluster, start it with <code>--demo</code>.
       </p>
+    @elseif(selected.isEmpty())
+      <p>No container matches this filter. <a href="/">Show all containers</a></p>
     @endif
     @template.Table(table)
     @if(table.rows().size() < selected.size())
@@ -42,11 +48,13 @@
     @if(!table.hasRanks())
       <p><a href="${query.link(ContainerOrder.EVICTION, query.isAll())}">Show the order of evictions and OOM kills</a></p>
     @endif
-    @if(!page.node().alerts().isEmpty())
+    !{var links = PodLinks.of(page.node(), page.ends(), "");}
+    !{var alerts = page.alerts(selected);}
+    @if(!alerts.isEmpty())
       <h2>Open alerts</h2>
       <ul>
-        @for(var alert : page.node().alerts())
-          <li>@if(alert.pod() != null)<a href="${Html.link(alert)}">${alert.podPath()}</a> @endif${alert.sentence()}</li>
+        @for(var alert : alerts)
+          <li>@if(alert.pod() != null)<a href="${Html.link(alert)}">${alert.podPath()}</a> @endif@template.Text(alert.sentence(), links)</li>
         @endfor
       </ul>
     @endif

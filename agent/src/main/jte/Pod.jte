@@ -1,24 +1,25 @@
 @param PodPage page
-@template.Subpage(title = page.name(), main = @`
+@template.Subpage(title = page.title(), time = page.node().time(), main = @`
+  !{var links = page.links();}
   !{boolean isRunning = page.pod() != null && !page.pod().hasEnded();}
   !{var diagnosis = page.diagnosis();}
   @if(!isRunning)
-    <p>${page.exists() ? "This pod is not running." : page.error()}</p>
+    <p>@template.Text(page.exists() ? "This pod is not running." : page.error(), links)</p>
   @else
     <p>${ProblemText.capitalized(ExplainText.status(page.pod()))}.${diagnosis.first().isEmpty() ? " " + ProblemText.withoutProblem(page.alerts(), ProblemText.NO_PROBLEM) : ""}</p>
   @endif
   @for(var problem : diagnosis.first())
-    @template.Problem(problem, page.node().time())
+    @template.Problem(problem, page.node().time(), links)
   @endfor
   @for(var alert : page.alerts())
-    <p>@if(alert.isOpen())<strong>Alert:</strong> @endif${ProblemText.sentence(alert, diagnosis)}</p>
+    <p>@if(alert.isOpen())<strong>Alert:</strong> @endif@template.Text(ProblemText.sentence(alert, diagnosis), links)</p>
   @endfor
   @if(!diagnosis.notChecked().isEmpty())
     <p class="legend">Not checked: ${String.join("; ", diagnosis.notChecked())}.</p>
   @endif
   @if(page.pod() != null)
     @for(var pair : Chart.of(page.pod()))
-      <h2>Container ${pair.container()} <time>${pair.isCurrent() ? "until now" : page.ago(pair.end())}, UTC</time></h2>
+      <h2>Container ${pair.container()} <time>until ${Html.dayAndClock(pair.end())}</time></h2>
       <div class="charts ${Html.delayClass(page.problemsOf(pair.container()))}">
         !{var delays = pair.isCurrent() ? DelayChart.of(page.pod(), pair.container()) : null;}
         @if(delays != null)
@@ -38,7 +39,7 @@
     <h2>Notes</h2>
     <ul>
       @for(var note : notes)
-        <li>${page.hint(note)}</li>
+        <li>@template.Text(page.hint(note), links)</li>
       @endfor
     </ul>
   @endif
@@ -47,8 +48,12 @@
     @if(page.pod().recommended().isEmpty())
       <p>None yet. It takes ten minutes without a restart.</p>
     @else
+      !{var ofPod = AdviceText.podResources(page.pod().recommended());}
+      @if(!ofPod.isEmpty())
+        @template.Block("The whole pod", "Its own resources must rise too. Keep their other values.", ofPod)
+      @endif
       @for(var advice : page.pod().recommended())
-        <pre>Container ${advice.container() + "\n" + String.join("\n", AdviceText.resources(advice))}</pre>
+        @template.Block("Container " + advice.container(), AdviceText.basis(advice), AdviceText.resources(advice))
         @for(String remark : AdviceText.remarks(advice))
           <p>${remark}</p>
         @endfor

@@ -27,7 +27,7 @@
   @template.Cell("Delay", ContainerTable.delay(row.cpu()))
   @template.Cell("Throttled, last min", HumanUnits.percent(row.throttled()))
   @template.Cell("Worst second", HumanUnits.percent(row.throttledWorst()))
-  <td>
+  <td class="history">
     @if(spark.highest() > 0)
       <svg class="spark" viewBox="0 0 ${spark.width()} 20" preserveAspectRatio="none" role="img"
           aria-label="throttled in at most ${HumanUnits.percent(spark.highest())} of periods in any ten seconds">
@@ -37,6 +37,11 @@
   </td>
   @template.Cell("CPU", HumanUnits.cores(row.cpu().cores()) + cpuLimit)
   <td data-is="${row.running() ? "Memory" : null}">${HumanUnits.bytes(row.memory().workingSetBytes()) + memoryLimit}
+    @if(ContainerTable.hadSpike(row.memory()))
+      <div>highest ${HumanUnits.bytes(row.memory().workingSetMaxBytes())}</div>
+    @endif
+  </td>
+  <td data-is="${row.memoryRatio() == null ? null : "Of its limit"}">${ContainerTable.memoryShare(row)}
     @if(bar != null)
       <svg class="bar" viewBox="0 0 100 6" preserveAspectRatio="none" role="img" aria-label="${bar.label()}">
         <title>${bar.label()}</title>

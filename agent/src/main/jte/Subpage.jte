@@ -1,6 +1,10 @@
 @param String title
+@param java.time.Instant time
 @param gg.jte.Content main
 @template.Layout(subject = title, body = @`
   <header><h1>${title}</h1><p><a href="/">all containers</a></p></header>
-  <main id="live">${main}</main>
+  <main>
+    @template.Made(time)
+    ${main}
+  </main>
 `)

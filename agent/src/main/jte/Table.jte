@@ -1,7 +1,7 @@
 @import io.kubepods.report.ContainerOrder
 @param ContainerTable table
 !{var query = table.query();}
-<table>
+<div class="wide"><table>
   <thead><tr>
     @template.Column("Container", ContainerOrder.NAME, query)
     @if(table.isOfNode())
@@ -10,9 +10,10 @@
     @template.Column("Delay, last min", ContainerOrder.DELAY, query)
     @template.Column("Throttled, last min", ContainerOrder.THROTTLED, query)
     @template.Column("Worst second", ContainerOrder.WORST, query)
-    <th scope="col">Throttled, last 10 min</th>
+    <th scope="col" class="history">Throttled, last 10 min</th>
     @template.Column("CPU", ContainerOrder.CPU, query)
-    @template.Column("Memory", ContainerOrder.MEMORY, query)
+    @template.Column("Memory", ContainerOrder.USAGE, query)
+    @template.Column("Of its limit", ContainerOrder.MEMORY, query)
     @template.Column("OOMs", ContainerOrder.OOMS, query)
     @if(table.hasRanks())
       @template.Column("OOM kill order", ContainerOrder.OOM_RANK, query)
@@ -24,9 +25,9 @@
       @template.Row(row, table)
     @endfor
   </tbody>
-</table>
+</table></div>
 <p class="legend">
-  Memory: <i class="a"></i> anonymous, <i class="s"></i> shared, <i class="k"></i> kernel, <i class="c"></i> page cache.
+  Memory: <i class="a"></i> anonymous, <i class="s"></i> shared, <i class="k"></i> kernel, <i class="c"></i> page cache. Its highest value is that of the last ten minutes, with short spikes.
   @if(table.hasRanks())
     OOM kill order: the kernel kills 1 first if the node runs out of memory.
     Eviction order: the kubelet evicts 1 first when memory becomes short.

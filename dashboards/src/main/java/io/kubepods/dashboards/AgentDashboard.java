@@ -63,10 +63,11 @@ final class AgentDashboard {
             value("Kernel log", Unit.NUMBER, "kubepods_agent_kmsg_up{@}").yesOrNo(),
             value("Processes", Unit.NUMBER, "1 - kubepods_agent_hidden{@, by=\"pid_namespace\"}")
                     .yesOrNo(),
-            value("PSI", Unit.NUMBER, "kubepods_agent_psi_up{@}").yesOrNo(),
+            value("PSI", Unit.NUMBER, "kubepods_agent_psi_up{@}").yesOrNo().width(55),
             value("Without names", Unit.NUMBER, "kubepods_agent_cgroups_unnamed{@}"),
             value("Open files", Unit.NUMBER, "kubepods_agent_open_files{@}"),
-            value("Open files limit", Unit.NUMBER, "kubepods_agent_open_files_limit{@}"));
+            value("Open files limit", Unit.NUMBER, "kubepods_agent_open_files_limit{@}")
+                    .width(130));
 
     private static final Graph NODE_ERRORS = errors(
             "Errors on the node",
@@ -123,7 +124,7 @@ final class AgentDashboard {
             List.of(
                     Row.of("What they see, and how fast", AGENTS, TICKS, COLLECTION),
                     Row.of("Errors", NODE_ERRORS, API_ERRORS),
-                    Row.of("Versions", VERSIONS, KERNELS)));
+                    Row.of("Versions", VERSIONS.size(24, 5), KERNELS.size(24, 5))));
 
     private AgentDashboard() {}
 

@@ -20,10 +20,16 @@ final class AlertPanels {
             "ALERTS{cluster=~\"$cluster\", namespace=~\"$namespace\", " + FIRING + "}";
     private static final String SAME_FIX = "(cluster, namespace, workload, container, setting, limit, request)";
 
+    /** A loop's alert says all that the one about a single kill says. */
+    private static final String UNLESS_IN_LOOP = """
+
+            unless on (cluster, namespace, workload, container, alertname)
+              label_replace(ALERTS{alertname="KubepodsOomLoop", alertstate="firing"}, "alertname", "KubepodsOom", "", "")""";
+
     private static final Column ALERT = label("Alert", "alertname", 185).replacing("^Kubepods(.*)$", "$1");
 
     /** Both counts are grey at 0, because a store without our rules has no alerts either. */
-    static final Tile COUNT = count("Open alerts", IN_NAMESPACE);
+    static final Tile COUNT = count("Open alerts", IN_NAMESPACE + UNLESS_IN_LOOP);
 
     static final Tile AGENTS_DOWN = count(
             "Agents down",
@@ -31,7 +37,7 @@ final class AlertPanels {
 
     /** Grafana shares the width equally, and then widens columns to their minimum. Different minimums would push the last column out. */
     static final Table OF_CLUSTER = table(
-            IN_NAMESPACE,
+            IN_NAMESPACE + UNLESS_IN_LOOP,
             List.of(
                     SEVERITY,
                     ALERT,
@@ -51,12 +57,16 @@ final class AlertPanels {
             "workload",
             "group by (workload) (last_over_time(kubepods_pod_info{@}[1h]) or last_over_time(kubepods_alert{@}[1h]))");
 
-    /** Alerts by workload have no label pod. */
+    /** Alerts by workload have no label pod. The victim of a neighbour has no alert of its own, because its node has one. */
     static final Table OF_PODS = table(
             """
-        ALERTS{@, %1$s}
-        or ALERTS{cluster=~"$cluster", namespace=~"$namespace", workload=~"$owners", workload!="", %1$s}""".formatted(FIRING),
-            List.of(SEVERITY, ALERT, WORKLOAD.growingFrom(80), CONTAINER.growingFrom(80)),
+                    ALERTS{cluster=~"$cluster", namespace=~"$namespace", workload=~"$owners", workload!="", pod=~"$pod|", %s}%s
+                    or label_replace(group by (workload, container) (kubepods_alert{@, muted_by="node_alert"}), "alertname", "Harmed by its node", "", "")""".formatted(FIRING, UNLESS_IN_LOOP),
+            List.of(
+                    SEVERITY,
+                    ALERT,
+                    WORKLOAD.link(Link.toWorkload("namespace", "__value.raw")).growingFrom(80),
+                    CONTAINER.growingFrom(80)),
             label("Same for", "also", 80).replacing("^.*(limit|request)s\\..*$", "$1"));
 
     static final Table OF_AGENTS = Table.ofLabels(

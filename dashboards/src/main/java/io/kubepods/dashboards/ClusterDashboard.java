@@ -25,28 +25,19 @@ final class ClusterDashboard {
             line("by others: " + POD_NAME, "kubepods_container_cpu_contention_delay_seconds{@}");
     private static final Graph.Line UNRECLAIMABLE =
             line(POD_NAME, "kubepods_container_memory_unreclaimable_max_ratio{@}");
-    private static final Graph.Line WORKING_SET = line(
-            POD_NAME, "kubepods_container_memory_working_set_bytes{@}\n/ kubepods_container_memory_limit_bytes{@}");
 
     private static final WorstPods THROTTLED = WorstPods.of("throttled", RATIO, RATIO_BY_POD);
     private static final WorstPods DELAYED = WorstPods.of("delayed", BY_LIMIT, BY_OTHERS);
     private static final WorstPods FULL = WorstPods.of("full", UNRECLAIMABLE);
 
-    /** Grafana loads variables even if their row is folded, and one for peaks reads the whole range. So these peaks are those of {@link #FULL}. */
-    private static final WorstPods LARGE =
-            new WorstPods(WorstPods.of("working_set", WORKING_SET).now(), FULL.peak());
-
     private static final Stat SUMMARY = Stat.of(
             "",
-            "The alerts and the delay are those of now. The kills are those of the time range, in the 50 workloads with the most. Agents count in every namespace, after ten minutes without an answer. Alerts and agents stay at 0 if this data source does not run our alerting rules.",
+            "The alerts and the delay are those of now. The kills are those of the time range. Agents count in every namespace, after ten minutes without an answer. Alerts and agents stay at 0 if this data source does not run our alerting rules.",
             AlertPanels.COUNT,
-            Tile.of(
-                            "OOM kills",
-                            Unit.COUNT,
-                            "sum(round(increase(kubepods_ooms_total{@, workload=~\"$killed|\"}[$__range])))")
+            Tile.of("OOM kills", Unit.COUNT, "sum(round(increase(kubepods_ooms_total{@}[$__range])))")
                     .orZero()
                     .colors(Tile.GREEN, 1, Tile.RED),
-            SharedPanels.delay("Worst delay now", Tile.GREEN, BY_LIMIT.expression(), BY_OTHERS.expression()),
+            SharedPanels.delay("Worst delay now", BY_LIMIT.expression(), BY_OTHERS.expression()),
             AlertPanels.AGENTS_DOWN);
 
     private static final Graph THROTTLING = THROTTLED.graph(
@@ -68,12 +59,6 @@ final class ClusterDashboard {
             Unit.SHARE_OF_LIMIT,
             "The memory that the kernel cannot free, as a share of the container's limit. It includes spikes between two scrapes. A kill at the limit is 100 %. A low value does not rule out thrashing.",
             line(POD_NAME, Graph.peakOfStep(UNRECLAIMABLE.expression())));
-
-    private static final Graph WORKING_SETS = LARGE.graph(
-            "Working set / limit",
-            Unit.SHARE_OF_LIMIT,
-            "A container's working set as a share of its own limit. Page cache can keep it near the limit without harm, so the choice of peaks ignores page cache.",
-            peaks(WORKING_SET));
 
     private static final Table PROBLEMS = Table.ofLabels(
                     "Problems",
@@ -135,23 +120,21 @@ final class ClusterDashboard {
                     THROTTLED.peak(),
                     FULL.now(),
                     FULL.peak(),
-                    LARGE.now(),
                     DELAYED.now(),
                     DELAYED.peak(),
                     SharedPanels.KILLED),
             List.of(),
             List.of(
-                    SUMMARY.size(5, 7),
-                    AlertPanels.OF_CLUSTER.size(19, 7),
-                    THROTTLING.size(12, 7),
-                    MEMORY.size(12, 7),
-                    DELAY.size(12, 6),
-                    OOM_KILLS.size(12, 6)),
+                    SUMMARY.size(24, 3),
+                    AlertPanels.OF_CLUSTER.size(24, 6),
+                    THROTTLING.size(12, 6),
+                    MEMORY.size(12, 6),
+                    DELAY.size(12, 5),
+                    OOM_KILLS.size(12, 5)),
             List.of(
                     Row.of("Problems and terminations", PROBLEMS.size(24, 12), SharedPanels.TERMINATIONS),
                     Row.of("Top ten workloads of the time range", MOST_THROTTLED.size(24, 12)),
-                    Row.of("Nodes", NODES),
-                    Row.of("Working sets", WORKING_SETS.size(24, 8))));
+                    Row.of("Nodes", NODES)));
 
     private ClusterDashboard() {}
 }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 record Column(String title, String source, @Nullable Unit unit, Map<String, Object> field, List<Column> parts) {
     static final String NONE = "–";
 
-    /** Pixels for 45 characters of a pod's or a node's name. */
-    private static final int NAME = 390;
+    /** The least pixels for a pod's or a node's name. Both grow with the window. */
+    private static final int NAME = 200;
 
     /** Shown only if the series have this label. */
     static final Column CLUSTER = label("Cluster", "cluster", 95);
@@ -32,8 +32,9 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
     static final Column WORKLOAD =
             label("Workload", "workload", 240).link(Link.toWorkload("__data.fields.namespace", "__value.raw"));
     static final Column CONTAINER = label("Container", "container", 130);
-    static final Column POD = label("Pod", "pod", NAME).link(Link.toPod("__data.fields.namespace", "__value.raw"));
-    static final Column NODE = label("Node", "instance", NAME).link(Link.toNode("__value.raw"));
+    static final Column POD =
+            label("Pod", "pod", NAME).growingFrom(NAME).link(Link.toPod("__data.fields.namespace", "__value.raw"));
+    static final Column NODE = label("Node", "instance", NAME).growingFrom(NAME).link(Link.toNode("__value.raw"));
     static final Column SEVERITY = label("Severity", "severity", 80)
             .colored(object("critical", object("color", "red"), "warning", object("color", "orange")));
 
@@ -75,7 +76,9 @@ record Column(String title, String source, @Nullable Unit unit, Map<String, Obje
     }
 
     Column width(int pixels) {
-        return with("custom.width", pixels);
+        Column fixed = with("custom.width", pixels);
+        fixed.field.remove("custom.minWidth");
+        return fixed;
     }
 
     /** Lets it share the rest of the table's width with other such columns. */

@@ -9,6 +9,7 @@ import static io.kubepods.dashboards.Graph.limit;
 import static io.kubepods.dashboards.Graph.line;
 import static io.kubepods.dashboards.Graph.request;
 
+import io.kubepods.alert.NodeHarms;
 import io.kubepods.dashboards.Dashboard.Row;
 import io.kubepods.dashboards.Graph.Role;
 import java.util.List;
@@ -27,9 +28,10 @@ final class NodeDashboard {
 
     private static final Stat MEMORY_LEFT = Stat.of(
             "Left until eviction",
-            "Memory left before the kubelet evicts a pod, or before the memory is full if the kubelet never evicts. If"
+            "The share of the node's memory that is left before the kubelet evicts a pod, or before the memory is full if the kubelet never evicts. If"
                     + " it is low, move the first pods of the eviction order to other nodes.",
-            Tile.of("", Unit.BYTES, UNTIL_EVICTION).colors(Tile.ORANGE, 1 << 28, Tile.GREEN));
+            Tile.of("", Unit.SHARE, UNTIL_EVICTION + "\n/ min(" + MEMORY_CAPACITY + ")")
+                    .colors(Tile.ORANGE, NodeHarms.LEFT_UNTIL_EVICTION, Tile.GREEN));
 
     private static final Stat OOM_KILLS = Stat.of(
             "Killed processes",
@@ -40,11 +42,12 @@ final class NodeDashboard {
 
     private static final Stat SHARES = Stat.of(
                     "",
-                    "What the pods use and request now, as a share of the node. Their memory is the sum of their working sets.",
+                    "What the pods use and request now, as a share of the node. Their memory is the sum of their working sets. If their limits exceed 100 %, they can fill the node while each stays within its own.",
                     share("CPU used", "blue", POD_CPU, CPU_CAPACITY),
                     share("CPU requests", "purple", CPU_REQUESTS, CPU_CAPACITY),
                     share("Memory used", "blue", POD_MEMORY, MEMORY_CAPACITY),
-                    share("Memory requests", "purple", MEMORY_REQUESTS, MEMORY_CAPACITY))
+                    share("Memory requests", "purple", MEMORY_REQUESTS, MEMORY_CAPACITY),
+                    share("Memory limits", "purple", "kubepods_node_memory_limits_bytes{@}", MEMORY_CAPACITY))
             .as(Stat.Shape.BARS)
             .ifEmpty(EmptyText.LEAN);
 
@@ -80,7 +83,7 @@ final class NodeDashboard {
             SharedPanels.PROBLEM,
             CLUSTER,
             NAMESPACE,
-            POD.growingFrom(390),
+            POD,
             CONTAINER);
 
     private static final Table EVICTION_ORDER = Table.of(
@@ -139,11 +142,11 @@ final class NodeDashboard {
             List.of(Variable.CLUSTER, Variable.NODES.oneOf()),
             List.of(),
             List.of(
-                    MEMORY_LEFT.size(5, 4),
-                    OOM_KILLS.size(5, 4),
-                    SHARES.size(14, 4),
-                    CPU.size(12, 9),
-                    MEMORY.size(12, 9),
+                    MEMORY_LEFT.size(5, 5),
+                    OOM_KILLS.size(5, 5),
+                    SHARES.size(14, 5),
+                    CPU.size(12, 8),
+                    MEMORY.size(12, 8),
                     PROBLEMS.size(24, 7)),
             List.of(
                     Row.of("Who is evicted or killed first", EVICTION_ORDER, KILL_ORDER),

@@ -2,7 +2,6 @@ package io.kubepods.dashboards;
 
 import static io.kubepods.dashboards.Column.CLUSTER;
 import static io.kubepods.dashboards.Column.CONTAINER;
-import static io.kubepods.dashboards.Column.NAMESPACE;
 import static io.kubepods.dashboards.Column.NODE;
 import static io.kubepods.dashboards.Column.POD;
 import static io.kubepods.dashboards.Column.label;
@@ -40,17 +39,16 @@ final class PodDashboard {
             "%1$s and on () (count(%1$s) > 1 <= 20)"
                     .formatted("group by (pod) (last_over_time(kubepods_pod_info{@}[$__range]))"));
 
-    /** The delay is never green, because a container that works off a queue at its limit has none. */
     private static final Stat SUMMARY = Stat.of(
             "Kills and peaks in the time range",
-            "All kills of the selected pods, and the peaks of their worst container. Memory leaves out what the kernel can free, and needs a limit. A kill at the limit is 100 %. Throttling has no colour, because a high ratio alone does no harm.",
+            "All kills of the selected pods, and the peaks of their worst container. Memory is a share of the limit, and leaves out the page cache. A kill at the limit is 100 %. Throttling has no colour, because a high ratio alone does no harm.",
             Tile.of("OOM kills", Unit.COUNT, """
         sum(round(increase(kubepods_ooms_total{@}[$__range])))
         or 0 * group(last_over_time(kubepods_pod_info{@}[$__range]))""").colors(Tile.GREEN, 1, Tile.RED),
-            Tile.of("Memory / limit", Unit.SHARE, "max(" + HIGHEST_MEMORY + ")")
+            Tile.of("Memory without cache", Unit.SHARE, "max(" + HIGHEST_MEMORY + ")")
                     .colors(Tile.GREY, 0.995, Tile.RED), // whatever is rounded to 100 %
             Tile.of("Throttled", Unit.SHARE, "max(" + HIGHEST_RATIO + ")").orZero(),
-            SharedPanels.delay("Delay", Tile.GREY, ofRange(DELAY_BY_LIMIT), ofRange(DELAY_BY_OTHERS)));
+            SharedPanels.delay("Delay", ofRange(DELAY_BY_LIMIT), ofRange(DELAY_BY_OTHERS)));
 
     private static final Graph MEMORY = Graph.of(
             "Working set",
@@ -93,33 +91,35 @@ final class PodDashboard {
 
     private static final Graph OOM_KILLS = SharedPanels.oomBars("container, cause", "{{container}}: {{cause}}");
 
+    /** This dashboard has one namespace, so its tables need no such column. */
+    private static final Column REPLICA = POD.link(Link.toPod("namespace", "__value.raw"));
+
     private static final Table PROBLEMS = SharedPanels.problems(
             "What the agent has found, even without an alert.",
             "kubepods_container_problem{@}",
             SharedPanels.PROBLEM.growingFrom(110),
-            CONTAINER.width(105));
+            CONTAINER.width(85));
 
-    /** A node that was removed has no series up. */
-    private static final Column AGENT = value("Agent", Unit.NUMBER, """
-        min by (@node, pod, qos_class) (
-          last_over_time(kubepods_pod_info{@}[$__range])
-            * on (@node, job) group_left () min by (@node, job) (up{@})
-          or 2 * last_over_time(kubepods_pod_info{@}[$__range]))""")
-            .colored(object("0", text("red", "down"), "1", text("text", "up"), "2", text("text", "gone")));
+    /** Without its agent, nothing shows whether a pod still runs. A node that was removed has no series up. */
+    private static final Column STATE = value("State", Unit.NUMBER, """
+                    min by (@node, pod, qos_class) (
+                      kubepods_pod_info{@}
+                      or last_over_time(kubepods_pod_info{@}[$__range]) * on (@node, job) group_left () (
+                        2 + min by (@node, job) (up{@})
+                        or 3 * group by (@node, job) (last_over_time(kubepods_node_info{@}[$__range]))))""")
+            .colored(object("1", text("text", "running"), "2", text("red", "no agent"), "3", text("text", "ended")));
 
     private static final Table REPLICAS = Table.of(
                     "Replicas, and their peaks in the time range",
-                    "Each selected pod, with its node. Memory is the highest share of a container's limit, without what the kernel can free. While the node's agent is down, this dashboard has no new data about the pod.",
-                    CLUSTER,
-                    POD.link(Link.toPod("namespace", "__value.raw")).width(240).replacing("^.{3,}(.{25})$", "…$1"),
-                    NODE.growingFrom(90),
-                    label("QoS", "qos_class", 95),
-                    AGENT.width(65),
+                    "Each selected pod with its node, the running ones first. Memory is the highest share of a container's limit, without what the kernel can free. While the node's agent is down, this dashboard has no new data about the pod.",
+                    Column.hiddenLabel("cluster"),
+                    REPLICA.width(200).replacing("^.{3,}(.{21})$", "…$1"),
+                    NODE.growingFrom(100),
+                    label("QoS", "qos_class", 90),
+                    STATE.width(78),
                     value("Memory", Unit.SHARE, "max by (@node, pod) (" + HIGHEST_MEMORY + ")")
-                            .width(80),
+                            .width(78),
                     value("Throttled", Unit.SHARE, "max by (@node, pod) (\n" + HIGHEST_RATIO + ")")
-                            .width(90),
-                    value("CPU now", Unit.MILLICORES, "sum by (@node, pod) (" + CPU_USE + ")")
                             .width(85))
             .sorted(Table.Order.LOWEST_FIRST_THEN_HIGHEST);
 
@@ -127,10 +127,10 @@ final class PodDashboard {
             "Containers",
             "The running containers of the selected pods. If the node runs out of memory, a high oom_score_adj makes a kill more likely.",
             CLUSTER,
-            NAMESPACE,
-            POD,
+            Column.hiddenLabel("namespace"),
+            REPLICA,
             CONTAINER,
-            NODE.growingFrom(200),
+            NODE,
             value("Working set", Unit.MEBIBYTES, WORKING_SET).of(Rows.CONTAINERS),
             value("CPU", Unit.MILLICORES, CPU_USE).of(Rows.CONTAINERS),
             value("Throttled", Unit.SHARE, RATIO).of(Rows.CONTAINERS),
@@ -198,15 +198,15 @@ final class PodDashboard {
                             "{{pod}}/{{container}}: {{cause}}",
                             "(kubepods_container_oom_last_timestamp_seconds{@}\nor kubepods_pod_unattributed_oom_last_timestamp_seconds{@})")),
             List.of(
-                    SUMMARY.size(9, 4),
-                    AlertPanels.OF_PODS.size(15, 4),
+                    SUMMARY.size(7, 4),
+                    AlertPanels.OF_PODS.size(17, 4),
                     CPU.size(12, 6),
                     MEMORY.size(12, 6),
                     THROTTLED.size(8, 5),
                     DELAY.size(8, 5),
                     OOM_KILLS.size(8, 5),
-                    REPLICAS.size(15, 5),
-                    PROBLEMS.size(9, 5)),
+                    REPLICAS.size(14, 5),
+                    PROBLEMS.size(10, 5)),
             List.of(
                     Row.of("Containers and terminations", CONTAINERS, SharedPanels.TERMINATIONS),
                     Row.of("Memory", WHOLE_POD, MEMORY_BY_TYPE),

@@ -14,7 +14,7 @@ import io.kubepods.measure.Thresholds;
 
 /** Panels and columns that several dashboards have. */
 final class SharedPanels {
-    static final Column SUSPECTED = label("Suspected", "suspected", 90);
+    static final Column SUSPECTED = label("Suspected", "suspected", 85);
     static final Column PROBLEM = problem("problem");
 
     static final String OVERLOAD =
@@ -65,16 +65,16 @@ final class SharedPanels {
                         problem,
                         SUSPECTED)
                 .plus(subject)
-                .plus(value("Reported now", Unit.NUMBER, query).yesOrNo().width(115))
+                .plus(value("Still there", Unit.NUMBER, query).yesOrNo().width(85))
                 .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
     }
 
-    /** The highest of two delays. It is orange from the default threshold of their alerts. */
-    static Tile delay(String name, String calmColor, String byLimit, String byOthers) {
+    /** The highest of two delays. It is orange from the default threshold of their alerts. It is never green, because a container that works off a queue has no delay. */
+    static Tile delay(String name, String byLimit, String byOthers) {
         return Tile.of(name, Unit.DELAY, "max(" + Query.both(byLimit, byOthers) + ")")
                 .orZero()
                 .texts(object("0", Mapping.text("None"), Unit.OVERLOADED, Mapping.text("Overloaded")))
-                .colors(calmColor, Thresholds.DEFAULT.delay().toMillis() / 1e3, Tile.ORANGE);
+                .colors(Tile.GREY, Thresholds.DEFAULT.delay().toMillis() / 1e3, Tile.ORANGE);
     }
 
     /**

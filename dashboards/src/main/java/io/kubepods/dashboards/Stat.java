@@ -74,7 +74,10 @@ record Stat(String title, String description, Size size, Shape shape, EmptyText 
         Map<String, Object> options = object("colorMode", "background_solid", "graphMode", "none");
         options.putAll(object("justifyMode", "center", "orientation", "auto", "wideLayout", false));
         options.put("textMode", tiles.size() > 1 ? "value_and_name" : "value");
-        options.put("text", object("titleSize", 13));
+        // In a strip across the page, Grafana would give each tile another size.
+        options.put(
+                "text",
+                size.width() == Layout.PAGE_WIDTH ? object("titleSize", 14, "valueSize", 36) : object("titleSize", 13));
         return options;
     }
 

@@ -11,6 +11,7 @@ import static io.kubepods.dashboards.Graph.limit;
 
 import io.kubepods.dashboards.Dashboard.Row;
 import java.util.List;
+import java.util.Locale;
 
 /** The recorded needs of workloads, beside their requests and limits. Only the command advise decides what to set. */
 final class WorkloadsDashboard {
@@ -70,11 +71,16 @@ final class WorkloadsDashboard {
         workload:kubepods_pods:count{@} * max without (recent) (
           max_over_time(%1$s:max6h{@}[$__range])
           or label_replace(max_over_time(%1$s:max{@}[2h]), "recent", "true", "", ""))""".formatted("workload:kubepods_" + name.formatted("recommended_request"));
+        // A pod's need has the request of each container whose need is unknown, so the difference would be a false 0.
+        String unlessUnknown = """
+                unless on (@workload) max_over_time(
+                  workload_container:kubepods_recommendation_withheld:max{@, %s}[$__range])""".formatted(
+                        "setting=\"requests." + resource.toLowerCase(Locale.ROOT) + "\", reason!=\"not_observed\"");
         return Table.of(
                         Rows.WORKLOADS,
                         resource + " requests and needs." + ADVISE,
-                        "The requests of all replicas, minus their highest recorded need. A negative value means that the requests are too low. A short history can miss a peak, so let the command decide whether a request may fall.",
-                        value("Above the need", unit, requested + "\n- " + needed),
+                        "The requests of all replicas, minus their highest recorded need. A negative value means that the requests are too low. A short history can miss a peak, so let the command decide whether a request may fall. A workload whose need is unknown has no row.",
+                        value("Above the need", unit, requested + "\n- " + needed + "\n" + unlessUnknown),
                         value("Requested", unit, requested))
                 .ifEmpty(EmptyText.NONE_RECORDED);
     }

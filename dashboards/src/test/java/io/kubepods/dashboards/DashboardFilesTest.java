@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,14 +31,13 @@ class DashboardFilesTest {
     private static final Path DIRECTORY = Path.of(".");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([a-z]\\w*)");
     private static final Pattern LINK = Pattern.compile("/d/([\\w-]+)");
+    private static final Pattern LINKED_FIELD = Pattern.compile("__(?:data\\.fields|field\\.labels)\\.(\\w+)");
     private static final Pattern NAMELESS = Pattern.compile("(?<![\\w:])\\{");
 
     /** Lines of the grid in a window of 900 pixels, below Grafana's bars. */
     private static final int FIRST_SCREEN = 20;
-    /** In a window of 1,600 pixels. */
-    private static final int COLUMN_PIXELS = 65;
-    /** In a window of 1,400 pixels. */
-    private static final int FIRST_SCREEN_COLUMN_PIXELS = 57;
+    /** In a window of 1,440 pixels, without Grafana's menu of 300 and its margins. */
+    private static final int COLUMN_PIXELS = 46;
 
     private static final int SCROLL_BAR = 10;
 
@@ -126,10 +126,8 @@ class DashboardFilesTest {
                 }
             }
             assertEquals(Set.of(), withoutWidth, title);
-            boolean isOnFirstScreen = dashboard.firstScreen().stream()
-                    .anyMatch(each -> each.title().equals(title));
-            int column = isOnFirstScreen ? FIRST_SCREEN_COLUMN_PIXELS : COLUMN_PIXELS;
-            assertTrue(pixels <= table.at("/gridPos/w").asInt() * column - SCROLL_BAR, title + ": " + pixels);
+            int room = table.at("/gridPos/w").asInt() * COLUMN_PIXELS - SCROLL_BAR;
+            assertTrue(pixels <= room, title + ": " + pixels + " of " + room + " pixels");
             assertTrue(table.get("transformations").findValuesAsString("id").contains("sortBy"), title);
             assertFalse(table.toString().contains("suffix:cores"), title);
         }
@@ -160,8 +158,7 @@ class DashboardFilesTest {
             }
             assertFalse(GrafanaJson.of(dashboard).contains("\"green\""));
         }
-        assertEquals(
-                List.of("OOM kills", "Worst delay now", "Left until eviction", "Killed processes", "OOM kills"), green);
+        assertEquals(List.of("OOM kills", "Left until eviction", "Killed processes", "OOM kills"), green);
     }
 
     /** Google's managed Prometheus refuses a pattern for a metric's name, and VictoriaMetrics a query above 16 KiB. Here, 100 replicas were replaced once. */
@@ -262,6 +259,38 @@ class DashboardFilesTest {
             LINK.matcher(json.toString()).results().forEach(match -> linked.add(match.group(1)));
         }
         assertEquals(uids, linked);
+    }
+
+    /** Grafana leaves the value of a missing field empty, so the link would lead to another pod or namespace. */
+    @ParameterizedTest
+    @MethodSource("dashboards")
+    void linksReadOnlyFieldsThatTheirPanelHas(Dashboard dashboard) {
+        for (Panel panel : dashboard.panels()) {
+            String settings = new ObjectMapper().writeValueAsString(panel.settings());
+            for (MatchResult field : LINKED_FIELD.matcher(settings).results().toList()) {
+                boolean exists = panel instanceof Table table
+                        ? table.columns().stream()
+                                .anyMatch(column ->
+                                        !column.isHidden() && column.source().equals(field.group(1)))
+                        : panel.queries().stream()
+                                .anyMatch(query -> keeps(dashboard.expand(query.expression()), field.group(1)));
+                assertTrue(exists, panel.title() + " lacks " + field.group());
+            }
+        }
+    }
+
+    private static boolean keeps(String query, String label) {
+        return query.startsWith("topk(") || query.matches("(?s)\\w+ by \\([^)]*\\b" + label + "\\b.*");
+    }
+
+    /** Grafana does not show that the query of a hidden variable has failed, and a tile would then say 0. */
+    @ParameterizedTest
+    @MethodSource("dashboards")
+    void noTileNeedsAHiddenVariable(Dashboard dashboard) {
+        String tiles = panels(dashboard, "stat").toString();
+        dashboard.variables().stream()
+                .filter(Variable::isHidden)
+                .forEach(hidden -> assertFalse(tiles.contains("$" + hidden.name()), hidden.name()));
     }
 
     private static List<JsonNode> panels(Dashboard dashboard, String type) {

@@ -178,7 +178,7 @@ class KubepodsExporterJarIT {
                 Socket scraper = new Socket()) {
             node.oomKills(UID, ID, 3);
             String told = "\nkubepods_container_oom_kills_total{container=\"api\",namespace=\"shop\",pod=\"" + pod
-                    + "\"} 3.0\n";
+                    + "\",workload=\"" + pod + "\",workload_kind=\"Pod\"} 3.0\n";
             Wait.until(
                     "told",
                     () -> new String(LocalHttp.bytes(jar.port(), "/metrics").body(), UTF_8).contains(told));

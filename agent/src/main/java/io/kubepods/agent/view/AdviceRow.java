@@ -15,7 +15,9 @@ record AdviceRow(String field, String now, String recommended, String why) {
         List<AdviceRow> rows = new ArrayList<>();
         String before = "";
         for (Setting setting : AdviceText.listed(container, change)) {
-            String why = AdviceText.reason(setting);
+            String why = setting.is(Change.LOWER) && setting.need() != null
+                    ? setting.need() + " would have been enough so far"
+                    : AdviceText.reason(setting);
             rows.add(new AdviceRow(
                     setting.setting(),
                     Objects.toString(setting.now(), "none"),

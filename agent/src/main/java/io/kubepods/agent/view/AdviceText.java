@@ -13,7 +13,9 @@ import io.kubepods.sizing.ResourceSetting.Change;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -72,7 +74,10 @@ public final class AdviceText {
         }
         found.sort(Comparator.comparing(container -> -container.savings()));
         return new Group(
-                count + (isOne ? "may request more than it needs" : "may request more than they need"), change, found);
+                count + (isOne ? "has needed less than it has" : "have needed less than they have")
+                        + ", which is no reason for a change yet",
+                change,
+                found);
     }
 
     /** Includes what should rise but cannot on this node. Leaves out lower requests that would free nothing. */
@@ -82,6 +87,8 @@ public final class AdviceText {
         }
         return container
                 .allSettings()
+                .filter(setting ->
+                        !setting.is(Change.LOWER) || isKept(setting)) // a culprit's limit belongs to its problem
                 .filter(setting -> change.equals(setting.change())
                         || (change.is(Change.RAISE) && setting.isBecauseOf(Basis.Kind.NODE_SIZE)))
                 .toList();
@@ -149,33 +156,50 @@ public final class AdviceText {
     }
 
     public static List<String> block(PodReport.Recommended container) {
-        List<String> lines = new ArrayList<>(resources(container));
+        List<String> lines = new ArrayList<>(List.of("  " + basis(container) + ":"));
+        resources(container).forEach(line -> lines.add("  " + line));
         remarks(container).forEach(remark -> lines.addAll(List.of("", "  " + remark)));
         return lines;
     }
 
-    /** A block to copy into a manifest, with a reason in each line. An optional value is only a comment. */
-    static List<String> resources(PodReport.Recommended container) {
-        List<String> lines = new ArrayList<>();
+    static String basis(PodReport.Recommended container) {
         Integer minutes = container.observedMinutes();
-        lines.add(
-                minutes == null
-                        ? "  Recommended after its OOM kill:"
-                        : "  Recommended, observed for " + minutes(minutes) + ":");
-        lines.add("  resources:");
-        String before = "";
-        for (Setting setting : container.settings()) {
-            String[] name = setting.setting().split("\\.", -1);
-            if (!name[0].equals(before)) {
-                lines.add("    " + name[0] + ":");
-                before = name[0];
+        return minutes == null ? "Recommended after its OOM kill" : "Recommended, observed for " + minutes(minutes);
+    }
+
+    /** A block to copy into a container's spec. */
+    static List<String> resources(PodReport.Recommended container) {
+        return yaml(container.settings());
+    }
+
+    /** A block to copy into the pod's spec; empty if the pod's own resources stay. */
+    static List<String> podResources(List<PodReport.Recommended> containers) {
+        Map<String, Setting> byName = new TreeMap<>();
+        containers.stream()
+                .flatMap(each -> each.podSettings().stream())
+                .forEach(each -> byName.putIfAbsent(each.setting(), each));
+        return yaml(List.copyOf(byName.values()));
+    }
+
+    /** Each line has its reason, and an optional value is only a comment. Settings with the same parent must be adjacent. */
+    private static List<String> yaml(List<Setting> settings) {
+        List<String> lines = new ArrayList<>();
+        List<String> before = List.of();
+        for (Setting setting : settings) {
+            String field = setting.setting().startsWith("spec.") ? setting.setting() : "resources." + setting.setting();
+            List<String> path = List.of(field.split("\\.", -1));
+            int last = path.size() - 1;
+            for (int depth = 0; depth < last; depth++) {
+                if (before.isEmpty() || !before.get(depth).equals(path.get(depth))) {
+                    lines.add("  ".repeat(depth) + path.get(depth) + ":");
+                }
             }
+            before = path;
             String value = Objects.toString(setting.recommended(), "none");
             boolean isOptional = setting.now() == null && setting.change() == null;
-            lines.add(String.format(
-                    "      %-14s # %s",
-                    (isOptional ? "# " : "") + name[1] + ": " + (value.matches("\\d+") ? '"' + value + '"' : value),
-                    comment(setting)));
+            String entry = (isOptional ? "# " : "") + path.get(last) + ": "
+                    + (value.matches("\\d+") ? '"' + value + '"' : value);
+            lines.add("  ".repeat(last) + "%-14s # %s".formatted(entry, comment(setting)));
         }
         return lines;
     }

@@ -5,6 +5,7 @@ import io.kubepods.report.ContainerReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 record ContainerTable(
         List<ContainerReport> rows, @Nullable NodeQuery query, boolean hasRanks, Instant now, List<Example> examples) {
+    /** A highest value that is closer to the current one says nothing new. */
+    private static final double SPIKE = 1.1;
+
+    /** A pod with one container is slightly nearer to the same limit, because it also has the sandbox. */
+    private static final double SANDBOX_SHARE = 0.05;
+
     boolean isOfNode() {
         return query != null;
     }
@@ -41,5 +48,19 @@ record ContainerTable(
             parts.add(HumanUnits.delay(cpu.contentionDelaySeconds()) + " by others");
         }
         return String.join(", ", parts);
+    }
+
+    static boolean hadSpike(ContainerReport.Memory memory) {
+        return memory.workingSetMaxBytes() != null
+                && memory.workingSetBytes() != null
+                && memory.workingSetMaxBytes() > SPIKE * memory.workingSetBytes();
+    }
+
+    /** The share by which the table sorts. It is that of the pod's limit if that is nearer. */
+    static String memoryShare(ContainerReport row) {
+        Double share = row.memoryRatio();
+        boolean isOfPod =
+                share != null && share > Objects.requireNonNullElse(row.memory().ratio(), 0.0) + SANDBOX_SHARE;
+        return HumanUnits.percent(share) + (isOfPod ? " (pod)" : "");
     }
 }

@@ -1,7 +1,7 @@
 package io.kubepods.agent.view;
 
 /**
- * A container of the demo that its page shows first.
+ * A container of the demo that its page explains.
  *
  * @param caption what there is to see
  */

@@ -14,6 +14,9 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 final class Html {
     private static final String POLICY = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self';"
             + " img-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+    private static final DateTimeFormatter DAY_AND_CLOCK = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     /** The method that the build generates from a template. It escapes every value. */
     interface Template<T> {
@@ -62,7 +69,16 @@ final class Html {
     }
 
     static String link(PodName pod) {
-        return "/pod?name=" + urlEncoded(pod.podPath());
+        return link(pod.podPath());
+    }
+
+    static String link(String pod) {
+        return "/pod?name=" + urlEncoded(pod);
+    }
+
+    /** "2027-01-05 08:15:03 UTC" */
+    static String dayAndClock(Instant time) {
+        return DAY_AND_CLOCK.format(time);
     }
 
     /** The CSS class that gives throttling and delays a colour. They have one only if they do harm. */

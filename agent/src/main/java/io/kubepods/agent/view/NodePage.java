@@ -2,7 +2,9 @@ package io.kubepods.agent.view;
 
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.model.FairShare;
+import io.kubepods.report.AlertReport;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
@@ -14,10 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The page of the node. It works without JavaScript: links sort, and a form filters. With JavaScript it updates every two seconds.
+ * The page of the node. It works without JavaScript: a form sorts and filters. With JavaScript, its list refreshes every two seconds.
  *
  * @param nodeName in the API; "" if unknown
  */
@@ -40,8 +43,7 @@ record NodePage(
     }
 
     List<String> namespaces() {
-        return node.containers().stream()
-                .map(ContainerReport::namespace)
+        return Stream.concat(node.containers().stream().map(ContainerReport::namespace), Stream.of(query.namespace()))
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .sorted()
@@ -55,18 +57,30 @@ record NodePage(
                 .filter(row -> row.problems().stream().anyMatch(each -> each.time() != null))
                 .forEach(row -> pods.add(row.podPath()));
         List<TerminationReport.Entry> last = new ArrayList<>(ends.terminations());
-        last.removeIf(end -> !pods.add(end.podPath()));
+        last.removeIf(end -> !query.matches(end.namespace(), end.podPath()) || !pods.add(end.podPath()));
         FairShare.<TerminationReport.Entry>byNamespace(end -> Objects.requireNonNullElse(end.namespace(), ""))
                 .trim(last, MAX_ENDS);
         return last;
     }
 
+    /** An alert about the node is shown with its culprit and with its victims. One without a culprit concerns every pod. */
+    List<AlertReport> alerts(List<ContainerReport> selected) {
+        Set<String> problems = selected.stream()
+                .flatMap(row -> row.problems().stream())
+                .map(Problem::id)
+                .collect(Collectors.toSet());
+        return node.alerts().stream()
+                .filter(alert -> alert.pod() == null
+                        ? alert.namespace() == null
+                                || problems.contains(alert.problem())
+                                || query.matches(alert.namespace(), Objects.toString(alert.culprit(), ""))
+                        : query.matches(
+                                alert.namespace(), alert.podPath() + "/" + Objects.toString(alert.container(), "")))
+                .toList();
+    }
+
     ContainerTable table(List<ContainerReport> selected) {
-        Stream<ContainerReport> first = examples.stream()
-                .filter(each -> query.order() == ContainerOrder.TROUBLE)
-                .flatMap(each -> selected.stream().filter(row -> row.container().equals(each.container())));
-        List<ContainerReport> shown = Stream.concat(first, selected.stream())
-                .distinct()
+        List<ContainerReport> shown = selected.stream()
                 .limit(query.isAll() ? selected.size() : MAX_ROWS)
                 .toList();
         boolean isByRank = query.order() == ContainerOrder.OOM_RANK || query.order() == ContainerOrder.EVICTION;
@@ -85,7 +99,7 @@ record NodePage(
         NodeReport.Memory memory = node.memory();
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("With problems", withProblems + " of " + HumanUnits.count(selected.size(), "container"));
-        facts.put("Open alerts", Integer.toString(node.alerts().size()));
+        facts.put("Open alerts", Integer.toString(alerts(selected).size()));
         facts.put(
                 "Memory available",
                 HumanUnits.bytes(memory.availableBytes()) + " of " + HumanUnits.bytes(memory.totalBytes()));
@@ -95,7 +109,6 @@ record NodePage(
         facts.put("Until eviction", Objects.equals(memory.evictionThresholdBytes(), 0L) ? "never" : left);
         facts.put("Requested memory", HumanUnits.bytes(memory.requestedBytes()));
         facts.put("Memory limits", HumanUnits.bytes(memory.limitsBytes()));
-        facts.put("Read at", node.time().toString().substring(11, 19) + " UTC");
         return facts;
     }
 }

@@ -6,6 +6,7 @@ import io.kubepods.report.ContainerReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The order and the filter of the node's page: {@code ?sort=…&namespace=…&find=…&all=1}. */
 record NodeQuery(ContainerOrder order, String namespace, String find, boolean isAll) {
@@ -16,7 +17,7 @@ record NodeQuery(ContainerOrder order, String namespace, String find, boolean is
                 .orElse(ContainerOrder.TROUBLE);
         return new NodeQuery(
                 order,
-                one(request, "namespace"),
+                one(request, "namespace").strip(),
                 one(request, "find"),
                 !one(request, "all").isEmpty());
     }
@@ -29,9 +30,15 @@ record NodeQuery(ContainerOrder order, String namespace, String find, boolean is
 
     List<ContainerReport> select(List<ContainerReport> rows) {
         return order.sort(rows).stream()
-                .filter(row -> namespace.isEmpty() || row.namespace().equals(namespace))
-                .filter(row -> row.path().contains(find))
+                .filter(row -> matches(row.namespace(), row.path()))
                 .toList();
+    }
+
+    /** Ignores case. Each word of the search must be somewhere in the name. */
+    boolean matches(@Nullable String ownNamespace, String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        return (namespace.isEmpty() || namespace.equals(ownNamespace))
+                && Stream.of(find.toLowerCase(Locale.ROOT).split("\\s+", -1)).allMatch(lower::contains);
     }
 
     /** A link that keeps the filter. */

@@ -2,13 +2,12 @@ package io.kubepods.agent.view;
 
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.AlertReport;
 import io.kubepods.report.ContainerReport;
 import io.kubepods.report.NodeReport;
 import io.kubepods.report.PodReport;
-import java.time.Instant;
+import io.kubepods.report.TerminationReport;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param pod null if the name has neither a cgroup nor a termination. The node's report may still have the pod's stopped containers.
  * @param error why no pod was found
  */
-record PodPage(NodeReport node, String name, @Nullable PodReport pod, String error) {
-    PodPage(NodeReport node, PodReport pod) {
-        this(node, pod.podPath(), pod, "");
+record PodPage(
+        NodeReport node,
+        TerminationReport ends,
+        String name,
+        @Nullable PodReport pod,
+        String error) {
+    PodPage(NodeReport node, TerminationReport ends, PodReport pod) {
+        this(node, ends, pod.podPath(), pod, "");
     }
 
     Response render() {
@@ -70,7 +74,11 @@ record PodPage(NodeReport node, String name, @Nullable PodReport pod, String err
         return ProblemText.hint(note, node.time());
     }
 
-    String ago(Instant time) {
-        return HumanUnits.ago(time, node.time());
+    String title() {
+        return name.isEmpty() ? "No pod" : name;
+    }
+
+    PodLinks links() {
+        return PodLinks.of(node, ends, name);
     }
 }

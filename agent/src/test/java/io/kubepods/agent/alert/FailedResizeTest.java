@@ -10,8 +10,12 @@ import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.agent.view.ReportJson;
+import io.kubepods.diagnosis.FixWords;
+import io.kubepods.diagnosis.Problem;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +83,31 @@ class FailedResizeTest extends AlertScenario {
         assertFalse(node.agent.events.toString().contains("Raise"), node.agent.events::toString);
         assertTrue(ReportJson.indented(Diagnosed.reports(node.agent.sampler()).ooms())
                 .contains(REPLACE));
+    }
+
+    @Test
+    void theAlertsNameTheCauseAndTheDriftHasTheSameFix() throws IOException {
+        loopAfterResize();
+        node.pass(120);
+
+        assertEquals(
+                List.of("failed_resize", "failed_resize"),
+                Exposition.of(node.scrapeNow(), "kubepods_alert").stream()
+                        .map(each -> each.label("cause"))
+                        .toList());
+        assertEquals(
+                Map.of("oom_killed", FixWords.REPLACE_POD, "drift", FixWords.REPLACE_POD),
+                node.report("api-0").problems().stream().collect(Collectors.toMap(Problem::id, Problem::fix)));
+    }
+
+    @Test
+    void aDeferredResizeIsNamedButChangesNoAlert() throws IOException {
+        List<String> before = alerts();
+        api.deferResize();
+        node.pass(30);
+
+        assertExplains("api-0", "A resize of the pod waits for room on the node");
+        assertEquals(before, alerts());
     }
 
     /** In the last case, no tick reads the limit of the new container. */

@@ -126,6 +126,12 @@ public final class TestPod {
         main.resize(cpuMillis, mebibytes);
     }
 
+    /** The kubelet has no room for a new spec, and keeps the values in the status. */
+    public void deferResize() {
+        phase += ", conditions: [{type: PodResizePending, status: 'True', reason: Deferred}]";
+        resized();
+    }
+
     public void throttle(int periods) {
         main.throttle(periods);
     }

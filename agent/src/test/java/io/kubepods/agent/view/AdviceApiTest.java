@@ -143,7 +143,7 @@ class AdviceApiTest extends PodsFileScenario {
               shop/order-0/log, observed for 11 minutes
                 requests.memory 64Mi → 104Mi: the highest need and a margin
                 limits.memory 64Mi → 104Mi: the highest need and a margin
-            2 containers may request more than they need:
+            2 containers have needed less than they have, which is no reason for a change yet:
               shop/order-0/api, observed for 11 minutes
                 requests.cpu 2: may be too high
                 requests.memory 2Gi: may be too high

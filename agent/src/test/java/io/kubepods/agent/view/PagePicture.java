@@ -11,25 +11,27 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The manual's pictures of the demo's pages. The text that each one shows is stored beside it. */
 public enum PagePicture {
-    NODE("node", "/", "", "shop/recommender"),
-    BASKET("basket", "/pod", "basket", "<table");
+    NODE("node", "/", "", "(?:<tr class.*?){5}(?=<tr class)"),
+    BASKET("basket", "/pod", "basket", "(?=<table)");
 
     public final Path file;
     public final String address;
     private final String path;
     private final String pod;
-    private final String firstTextBelow;
+    private final String end;
 
-    PagePicture(String name, String path, String pod, String firstTextBelow) {
+    /** @param end a pattern for where the picture ends */
+    PagePicture(String name, String path, String pod, String end) {
         file = Repository.path("dashboards/screenshots").resolve(name + ".png");
         address = pod.isEmpty() ? path : path + "?name=" + pod;
         this.path = path;
         this.pod = pod;
-        this.firstTextBelow = firstTextBelow;
+        this.end = end;
     }
 
     public static Map<String, Route> routes() throws IOException {
@@ -45,9 +47,14 @@ public enum PagePicture {
     public String text() throws Exception {
         Request request = new Request(path, Map.of("name", List.of(pod)), "");
         String html = Rendered.body(Objects.requireNonNull(routes().get(path)).answer(request));
-        return html.substring(html.indexOf("<body"), html.indexOf(firstTextBelow))
+        return Pattern.compile("(?s)<body.*?" + end)
+                .matcher(html)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group()
                 .replaceAll("(?s)<select.*?</select>|<td data-is=\"CPU\">.*?</td>|<[^>]*>", "")
-                .replaceAll("\\d\\d:\\d\\d(:\\d\\d)?", "")
+                .replaceAll("(\\d{4}-\\d\\d-\\d\\d )?\\d\\d:\\d\\d(:\\d\\d)?", "")
                 .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())

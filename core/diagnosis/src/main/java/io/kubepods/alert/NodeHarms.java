@@ -22,7 +22,7 @@ public final class NodeHarms {
     private static final Trigger IMPAIRED = Trigger.afterMinutes(Alert.AGENT_IMPAIRED, 14);
 
     /** The node is near an eviction if less than this share of its memory is left. */
-    private static final double LEFT_UNTIL_EVICTION = 0.03;
+    public static final double LEFT_UNTIL_EVICTION = 0.03;
 
     private NodeHarms() {}
 

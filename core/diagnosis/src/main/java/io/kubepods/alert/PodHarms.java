@@ -180,6 +180,9 @@ public record PodHarms(
 
     private static String cause(Termination end) {
         OomIncident oom = end.oom();
+        if (end.followsFailedResize()) {
+            return AlertLabels.FAILED_RESIZE;
+        }
         if (end.isSuspectedOom()) {
             return OomCause.UNKNOWN.label();
         }

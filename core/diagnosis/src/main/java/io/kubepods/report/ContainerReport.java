@@ -82,20 +82,23 @@ public record ContainerReport(
         }
     }
 
-    /** @param cacheBytes page cache without shmem */
+    /**
+     * @param workingSetMaxBytes the highest working set of the last ten minutes, with short spikes
+     * @param cacheBytes page cache without shmem
+     */
     public record Memory(
             @Nullable Long usageBytes,
             @Nullable Long workingSetBytes,
+            @Nullable Long workingSetMaxBytes,
             @Nullable Long limitBytes,
             @Nullable Long anonBytes,
             @Nullable Long shmemBytes,
             @Nullable Long kernelBytes,
             @Nullable Long cacheBytes) {
-        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null);
+        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null, null);
 
         /** The working set divided by the limit. */
-        @Nullable
-        Double ratio() {
+        public @Nullable Double ratio() {
             return workingSetBytes == null || limitBytes == null
                     ? null
                     : Known.number(LimitUse.share(workingSetBytes, limitBytes));
@@ -138,8 +141,7 @@ public record ContainerReport(
         return larger(cpu.throttledRatioWorst, podLimits.throttledRatioWorst);
     }
 
-    @Nullable
-    Double memoryRatio() {
+    public @Nullable Double memoryRatio() {
         return larger(memory.ratio(), podLimits.memoryRatio);
     }
 

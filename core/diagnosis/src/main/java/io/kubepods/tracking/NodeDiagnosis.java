@@ -15,6 +15,7 @@ import io.kubepods.ends.termination.Termination;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.Resize;
 import io.kubepods.sizing.Advisor;
 import java.time.Instant;
 import java.util.HashMap;
@@ -94,12 +95,22 @@ public final class NodeDiagnosis {
     }
 
     public Diagnosis of(PodState pod) {
-        return guarded(() -> withoutValues(pod).map(each -> withValues(each, pod.uid(), pod.namespace(), pod.name())));
+        return guarded(() -> withoutValues(pod)
+                .map(each -> withResize(withValues(each, pod.uid(), pod.namespace(), pod.name()), pod)));
     }
 
     /** Returns the problems that last now, without terminations. */
     public List<Problem> lasting(PodState pod) {
         return of(pod).problems().stream().filter(each -> each.time() == null).toList();
+    }
+
+    /** The owner may have followed the fix already. */
+    private static Problem withResize(Problem problem, PodState pod) {
+        return pod.spec().resize() == Resize.PENDING && problem.raise().isPresent()
+                ? problem.toBuilder()
+                        .evidence("A resize of the pod waits for room on the node, so the old values still apply.")
+                        .build()
+                : problem;
     }
 
     private Problem withValues(Problem problem, String uid, String namespace, String name) {

@@ -28,6 +28,15 @@ public final class MemoryHistory {
         }
     }
 
+    /** The highest value of the last ten minutes, in bytes; 0 if there is none. */
+    public long highest() {
+        float highest = 0;
+        for (long span = spans.oldest(); span < spans.oldest() + Ring.SLOTS; span++) {
+            highest = spans.get(span) > highest ? spans.get(span) : highest;
+        }
+        return (long) highest;
+    }
+
     /** In bytes. */
     public Series before(long endNanos) {
         Series.Builder series = new Series.Builder(endNanos);

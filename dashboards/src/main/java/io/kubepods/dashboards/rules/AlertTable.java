@@ -16,7 +16,9 @@ import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.needs.Resource;
 import io.kubepods.model.kubelet.Owner;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The alerts about pods and crowded nodes with their words. Each fires once for a workload. */
@@ -79,22 +81,40 @@ final class AlertTable {
 
     /**
      * A line that looks up a detail in the series of this alert. Grafana finds nothing, and some rulers refuse the function, so the text must be whole
-     * without that line. In vmalert 1.79, a missing label is nil unless index reads it.
+     * without that line.
      *
      * @param aggregation has %s for the series, and leaves one
      * @param selector lacks the alert's own labels, and its closing brace
      */
     private static String lookUp(String aggregation, String selector, String words) {
-        String series = "last_over_time(" + selector + "cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}["
-                + LONG + "])";
-        return "{{- range printf `%s` (index $labels \"cluster\") $labels.namespace $labels.workload (index $labels \"container\") (index $labels \"limit\") | query }} %s{{ end }}"
-                .formatted(aggregation.formatted(series), words);
+        return lookUp(aggregation, selector, List.of(), LONG, words);
     }
 
-    /** Batch pods without an owner have no workload to name, and may be deleted when the message is read. */
-    private static String oneBatchPod(String alerts) {
-        String name = lookUp("topk(1, %s)", "kubepods_alert{" + alerts + ", ", "One of the pods is {{ .Labels.pod }}.");
-        return "{{- if eq $labels.workload \"" + Owner.ANY_BATCH_POD + "\" }}" + name + "{{ end }}";
+    /** In vmalert 1.79, a missing label is nil unless index reads it. */
+    private static String lookUp(
+            String aggregation, String selector, List<String> moreLabels, String range, String words) {
+        List<String> labels = Stream.concat(
+                        Stream.of("cluster", "namespace", "workload", "container", "limit"), moreLabels.stream())
+                .toList();
+        String matchers = labels.stream().map(label -> label + "=%q").collect(Collectors.joining(", "));
+        String values = labels.stream().map("(index $labels \"%s\")"::formatted).collect(Collectors.joining(" "));
+        String series = "last_over_time(" + selector + matchers + "}[" + range + "])";
+        return "{{- range printf `%s` %s | query }} %s{{ end }}"
+                .formatted(aggregation.formatted(series), values, words);
+    }
+
+    /**
+     * Names a pod and its node, because the harm may be on only one node. A scrape may add no label node.
+     *
+     * @param range as long as the rule's, or a pod that has gone could be named
+     */
+    private static String onePod(String alerts, String range) {
+        return lookUp(
+                "topk(1, %s)",
+                "kubepods_alert{" + alerts + ", ",
+                List.of("cause", "resource"),
+                range,
+                "One of the pods is {{ .Labels.pod }}{{ with .Labels.node }} on node {{ . }}{{ end }}.");
     }
 
     private static String memoryAtKill() {
@@ -124,13 +144,15 @@ final class AlertTable {
                 .comment(
                         "It also selects loops, even muted ones, because the loop of a Job gets no other alert.",
                         "The part after unless ends it together with a loop. Alertmanager holds this warning back during a loop, and would send it after the cure.");
-        String atLimit = WHICH_LIMIT + " memory limit" + OF_LIMIT + " ({{ $labels.cause }}).";
+        String atLimit = FixTemplate.IF_FAILED_RESIZE
+                + "its old memory limit, because a resize has not reached the kernel.{{ else }}" + WHICH_LIMIT
+                + " memory limit" + OF_LIMIT + " ({{ $labels.cause }}).{{ end }}";
         return Stream.of(
                 anyKill.summary(SUBJECT + "{{ if eq $labels.problem \"killed\" }} probably{{ end }} ran out of memory.")
                         .description(
                                 "{{ if eq $labels.cause \"unknown\" }}The agent does not know which limit was hit.",
                                 "{{- else }}The kernel killed a process at " + atLimit + "{{ end }}",
-                                oneBatchPod(KILLS),
+                                onePod(KILLS, LONG),
                                 memoryAtKill(),
                                 FixTemplate.memoryAfterKill(),
                                 EXPLAIN_ENDED),
@@ -139,6 +161,7 @@ final class AlertTable {
                         .summary(SUBJECT + " keeps running out of memory.")
                         .description(
                                 "It was killed at least three times at " + atLimit,
+                                onePod(is(Alert.OOM_LOOP), SHORT),
                                 memoryAtKill(),
                                 FixTemplate.memoryAfterKill(),
                                 EXPLAIN_ENDED));
@@ -155,12 +178,13 @@ final class AlertTable {
                                 "{{- else if eq $labels.resource \"memory\" \"inodes\" \"pids\" }}The node was short of {{ $labels.resource }}.{{ end }}",
                                 NodeAlerts.CULPRIT,
                                 memoryAtEviction(),
-                                oneBatchPod(is(Alert.EVICTED)),
+                                onePod(is(Alert.EVICTED), LONG),
                                 EXPLAIN_ENDED),
                 ofPod(Alert.POD_DOWN, join("max", down, "problem"))
                         .summary(SUBJECT + " is down, or keeps failing.")
                         .description(
                                 "{{ with $labels.cause }}Its status showed {{ . }}. {{ end }}At least one pod is affected.",
+                                onePod(is(Alert.POD_DOWN), LONG),
                                 "{{- if eq $labels.setting \"requests.cpu\" }} It waited for CPUs that other work used.",
                                 "{{- else if eq $labels.setting \"limits.cpu\" }} It was throttled.{{ end }}",
                                 FixTemplate.anyResource(),

@@ -2,6 +2,7 @@ package io.kubepods.dashboards.rules;
 
 import static io.kubepods.measure.needs.Resource.CPU;
 
+import io.kubepods.alert.AlertLabels;
 import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Raise;
 import io.kubepods.measure.needs.Resource;
@@ -10,6 +11,8 @@ import io.kubepods.measure.needs.Resource;
 final class FixTemplate {
     /** In vmalert before 1.90, match fails on a missing label unless index reads it. */
     static final String IS_OF_POD = "match \"^spec\" (index $labels \"setting\")";
+
+    static final String IF_FAILED_RESIZE = "{{ if eq $labels.cause \"" + AlertLabels.FAILED_RESIZE + "\" }}";
 
     private static final String ALSO_OPTION =
             "{{ with $labels.also_option }} " + FixWords.alsoSet("{{ . }}") + "{{ end }}";
@@ -47,8 +50,9 @@ final class FixTemplate {
 
     static String memoryAfterKill() {
         return memory(
-                Raise.When.NOW,
-                "\n{{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}");
+                        Raise.When.NOW,
+                        "\n{{- with $labels.to_old_limit }}, and {{ . }} to {{ $labels.limit }} if the nodes have room{{ end }}")
+                + IF_FAILED_RESIZE + " " + FixWords.REPLACE_POD + "{{ end }}";
     }
 
     private static String memory(Raise.When when, String request) {

@@ -185,6 +185,28 @@ final class Browser implements AutoCloseable {
         call("Emulation.setEmulatedMedia", media);
     }
 
+    /** {@link #evaluate} works without the page's own scripts too. */
+    void allowScripts(boolean areAllowed) throws Exception {
+        call("Emulation.setScriptExecutionDisabled", JSON.createObjectNode().put("value", !areAllowed));
+    }
+
+    /** Only a real click lets a page write to the clipboard. */
+    void clickWithMouse(String selector) throws Exception {
+        String element = "document.querySelector('" + selector + "')";
+        evaluate(element + ".scrollIntoView()");
+        JsonNode box = JSON.readTree(evaluate("JSON.stringify(" + element + ".getBoundingClientRect())"));
+        for (String type : List.of("mousePressed", "mouseReleased")) {
+            call(
+                    "Input.dispatchMouseEvent",
+                    JSON.createObjectNode()
+                            .put("type", type)
+                            .put("button", "left")
+                            .put("clickCount", 1)
+                            .put("x", box.path("x").asDouble() + 2)
+                            .put("y", box.path("y").asDouble() + 2));
+        }
+    }
+
     void screenshot(Path to) throws Exception {
         JsonNode shot = call("Page.captureScreenshot", JSON.createObjectNode().put("format", "png"));
         Files.write(to, Base64.getDecoder().decode(shot.path("data").asString("")));

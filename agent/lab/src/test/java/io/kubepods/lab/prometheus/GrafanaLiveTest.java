@@ -55,8 +55,9 @@ class GrafanaLiveTest {
     private static final Path PICTURES = Path.of("target/dashboards");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int WIDTH = 1_600;
-    private static final int LAPTOP = 1_400;
-    private static final int SMALL_LAPTOP = 1_280;
+
+    /** A window of 1,440 pixels, without Grafana's menu. */
+    private static final int LAPTOP = 1_440 - 300;
 
     private static final String LEAKING = "checkout-59d7c8f6b4-r6wpl";
 
@@ -163,7 +164,9 @@ class GrafanaLiveTest {
                         "severity",
                         "warning",
                         "container",
-                        "main"));
+                        "main",
+                        "workload",
+                        "api"));
         Sample ofWorkload = sample(
                 "ALERTS",
                 "",
@@ -173,10 +176,19 @@ class GrafanaLiveTest {
         Sample cores = sample("kubepods_alert_recommended_cores", "api-0", 1, fix);
         Sample bytes = sample("kubepods_alert_recommended_bytes", "api-0", 1, fix);
         RecordedDemo.writeScrape(List.of(muted), time, prometheus);
-        RecordedDemo.writeScrape(List.of(muted, plain, ofWorkload, cores, bytes), time + 60, prometheus);
+        RecordedDemo.writeScrape(
+                List.of(
+                        muted,
+                        plain,
+                        ofWorkload,
+                        cores,
+                        bytes,
+                        sample("kubepods_pod_info", "busy-0", 1, Map.of("workload", "api"))),
+                time + 60,
+                prometheus);
         for (String uid : List.of("kubepods-cluster", "kubepods-pod")) {
             draw(json(uid), view(time, "shop", ".*")).assertHas("No alert fires");
-            Seen seen = draw(json(uid), view(time + 60, "shop", ".*"), SMALL_LAPTOP);
+            Seen seen = draw(json(uid), view(time + 60, "shop", ".*"), LAPTOP);
             assertFalse(seen.faults.toString().contains("Open alerts"), seen.faults::toString);
             seen.assertHas("warning | ThrottleRatioHigh");
             assertFalse(seen.has("muted"), seen::toString);
@@ -235,7 +247,8 @@ class GrafanaLiveTest {
             Sample recommended = sample(gauge, workload + "-0", value, all);
             all.putAll(Map.of("alertname", "KubepodsOom", "alertstate", "firing", "severity", "warning"));
             Sample alert = sample("ALERTS", workload + "-0", 1, all);
-            return Double.isNaN(value) ? List.of(alert) : List.of(alert, recommended);
+            Sample info = sample("kubepods_pod_info", workload + "-0", 1, Map.of("workload", workload));
+            return Double.isNaN(value) ? List.of(info, alert) : List.of(info, alert, recommended);
         }
     }
 
@@ -272,19 +285,19 @@ class GrafanaLiveTest {
                         "OOM kills: 0",
                         green,
                         "Worst delay now: None",
-                        green,
+                        grey,
                         "Agents down: 0",
                         grey),
                 calm.colors);
         calm.assertHas("No alert fires | –");
         assertEquals(
                 grey,
-                draw(json("kubepods-pod"), view(time, "shop", "near-0")).colors.get("Memory / limit: 99%"));
+                draw(json("kubepods-pod"), view(time, "shop", "near-0")).colors.get("Memory without cache: 99%"));
         assertEquals(
                 red,
                 draw(json("kubepods-pod"), view(time, "shop", "killed-0"))
                         .colors
-                        .get("Memory / limit: 100%"));
+                        .get("Memory without cache: 100%"));
         assertEquals(Map.of(": No data", grey), draw(json("kubepods-cluster"), view(time + 3_600, "", "")).colors);
     }
 
@@ -320,13 +333,13 @@ class GrafanaLiveTest {
                             "shop",
                             "pod",
                             "p" + isUp),
-                    time - 60,
+                    isUp == 1 ? time : time - 600,
                     1);
             scrapes.add(Map.of("__name__", "up", "instance", "n" + isUp), time, isUp);
         }
         scrapes.send(prometheus.url(), time + 15);
-        draw(json("kubepods-pod"), view(time, "shop", "p0")).assertHas("p0 | n0 | down");
-        draw(json("kubepods-pod"), view(time, "shop", "p1")).assertHas("p1 | n1 | up");
+        draw(json("kubepods-pod"), view(time, "shop", "p0")).assertHas("p0 | n0 | no agent");
+        draw(json("kubepods-pod"), view(time, "shop", "p1")).assertHas("p1 | n1 | running");
     }
 
     @Test
@@ -334,6 +347,16 @@ class GrafanaLiveTest {
         Seen seen = drawOnLaptop(json("kubepods-pod"), view(END, "shop", "cart-.*"));
         seen.assertHas("warning | throttled |", "| yes");
         seen.assertHas("Throttle ratio: cart");
+        seen.assertHas("Delay: Overloaded");
+    }
+
+    @Test
+    void theVictimOfANeighbourHasARow() throws Exception {
+        long time = END + 17_000;
+        Map<String, String> labels = Map.of("alert", "cpu_contention", "muted_by", "node_alert", "workload", "api");
+        RecordedDemo.writeScrape(List.of(sample("kubepods_alert", "api-0", 1, labels)), time, prometheus);
+
+        drawOnLaptop(json("kubepods-pod"), view(time, "shop", "api-0")).assertHas("Harmed by its node | api");
     }
 
     /** Expands the rules' templates with a real Prometheus, and opens each link with Grafana's code for variables. */
@@ -452,8 +475,10 @@ class GrafanaLiveTest {
 
     @Test
     void findsFaults() throws Exception {
-        assertEquals(List.of("Table: cuts the column Pod"), faultsAfter("\"value\":390", "\"value\":300"));
-        assertEquals(List.of("Table: hides columns"), faultsAfter("\"value\":390", "\"value\":1500"));
+        String podWidth = "\"id\":\"custom.minWidth\",\"value\":200";
+        assertEquals(
+                List.of("Table: cuts the column Pod"), faultsAfter(podWidth, "\"id\":\"custom.width\",\"value\":300"));
+        assertEquals(List.of("Table: hides columns"), faultsAfter(podWidth, podWidth.replace("200", "1500")));
         for (String part : List.of("topk", "organize", "custom.width")) {
             List<String> faults = faultsAfter(part, "no_" + part);
             assertTrue(faults.toString().startsWith("[Table: cannot be drawn"), part + ": " + faults);

@@ -66,7 +66,7 @@ class PrometheusOnCallLiveTest {
             Map<String, String> labels = new HashMap<>(Map.of("namespace", namespace, "pod", name, "instance", node));
             labels.putAll(Map.of("__name__", "kubepods_" + metric, "job", "agent"));
             labels.putAll(metric.startsWith("pod_") ? Map.of() : Map.of("container", "main"));
-            labels.putAll(metric.matches("pod_info|ooms_total") ? Map.of("workload", workload) : Map.of());
+            labels.putAll(Map.of("workload", workload));
             for (int i = 0; i < more.length; i += 2) {
                 labels.put(more[i], more[i + 1]);
             }
@@ -132,10 +132,7 @@ class PrometheusOnCallLiveTest {
             writeMemory(new Pod("shop", "ended" + i, 0), DAY, 2 * HOUR, age -> 99);
         }
         writeMemory(API, DAY, 0, age -> 97);
-        return ask(view -> {
-            assertWorstNow(API, 0.97, view.cluster().panel("Memory / limit"));
-            assertWorstNow(API, 0.97, view.cluster().foldedPanel("Working set"));
-        });
+        return ask(view -> assertWorstNow(API, 0.97, view.cluster().panel("Memory / limit")));
     }
 
     /** Eight pods have a higher working set than the killed one had at any scrape. One of them is a healthy database. */
@@ -158,10 +155,9 @@ class PrometheusOnCallLiveTest {
             Map<String, Double> peaks = byName(cluster.panel("Memory / limit"), Series::max);
             assertEquals(1, peaks.get(API.name + " in shop"), peaks::toString);
             assertFalse(peaks.containsKey("db-0 in shop"), peaks::toString);
-            assertWorstNow(database, 0.98, cluster.foldedPanel("Working set"));
 
             OpenedDashboard pod = view.workloadOf(API);
-            assertEquals(1, pod.tiles().get("Memory / limit"));
+            assertEquals(1, pod.tiles().get("Memory without cache"));
             assertEquals(1, byName(pod.panel("Replicas"), Series::last).get("Memory"));
         });
     }
@@ -181,8 +177,8 @@ class PrometheusOnCallLiveTest {
             OpenedDashboard node = view.node();
             assertEquals(
                     List.of(
-                            API.name + " had node_oom_killed: Reported now 0.0",
-                            grown.name + " had evicted: Reported now 0.0"),
+                            API.name + " had node_oom_killed: Still there 0.0",
+                            grown.name + " had evicted: Still there 0.0"),
                     rows(node.panel("Problems"), "pod", "had", "problem"));
             Map<String, Double> peaks = byName(node.panel("Memory"), Series::max);
             assertEquals(12 * GIB, peaks.get(grown.name + " in shop"), peaks::toString);
@@ -214,12 +210,22 @@ class PrometheusOnCallLiveTest {
         write(ofNode("slice_memory_usage_bytes", "slice", "kubepods"), HOUR, 0, age -> 55 * GIB);
         write(ofNode("node_memory_capacity_bytes"), HOUR, 0, age -> 64 * GIB);
         write(ofNode("node_memory_requests_bytes"), HOUR, 0, age -> 32 * GIB);
-        write(ofNode("node_memory_until_eviction_bytes"), HOUR, 0, age -> 53 * GIB);
+        write(ofNode("node_memory_until_eviction_bytes"), HOUR, 0, age -> 0.4 * GIB);
+        write(ofNode("node_memory_limits_bytes"), HOUR, 0, age -> 96 * GIB);
+
         return ask(view -> {
             OpenedDashboard node = view.node();
             assertEquals(10 * GIB, byName(node.panel("Memory"), Series::last).get("used by pods"));
             assertEquals(
-                    Map.of("Memory used", 10 / 64.0, "Memory requests", 0.5, "Left until eviction", 53 * GIB),
+                    Map.of(
+                            "Memory used",
+                            10 / 64.0,
+                            "Memory requests",
+                            0.5,
+                            "Memory limits",
+                            1.5,
+                            "Left until eviction",
+                            0.4 / 64),
                     node.tiles());
         });
     }
@@ -227,12 +233,16 @@ class PrometheusOnCallLiveTest {
     @TestFactory
     List<DynamicTest> canIReadAShortDelayBesideALongOne() throws Exception {
         write(API.series("pod_info"), HOUR, 0, age -> 1);
-        write(API.series(DELAY), HOUR, 0, age -> 57);
+        write(API.series(DELAY), HOUR, 0, age -> Double.POSITIVE_INFINITY);
         write(API.series("container_cpu_contention_delay_seconds"), HOUR, 0, age -> 0.6);
         return ask(view -> {
             for (OpenedDashboard dashboard : List.of(view.cluster(), view.workloadOf(API))) {
                 double height = dashboard.height("Delay", 0.6);
                 assertTrue(height > 0.2, "0.6 s is at " + height + " of the axis");
+                assertEquals(
+                        100,
+                        byName(dashboard.panel("Delay"), Series::max).values().stream()
+                                .reduce(0.0, Math::max));
             }
         });
     }
@@ -318,6 +328,58 @@ class PrometheusOnCallLiveTest {
         });
     }
 
+    /** One workload is in a loop, and a neighbour makes it wait. */
+    @TestFactory
+    List<DynamicTest> doesEachHarmHaveOneRow() throws Exception {
+        write(API.series("pod_info"), HOUR, 0, age -> 1);
+        write(API.series("alert", "alert", "cpu_contention", "muted_by", "node_alert"), HOUR, 0, age -> 1);
+        for (String name : List.of("KubepodsOom", "KubepodsOomLoop")) {
+            Map<String, String> alert = new HashMap<>(Map.of("namespace", "shop", "workload", "api"));
+            alert.putAll(Map.of("__name__", "ALERTS", "alertname", name, "alertstate", "firing"));
+            write(alert, HOUR, 0, age -> 1);
+        }
+
+        return ask(view -> {
+            assertEquals(
+                    List.of("KubepodsOomLoop of api: Rows 1.0"),
+                    rows(view.cluster().panel("Open alerts"), "alertname", "of", "workload"));
+            assertEquals(1, view.cluster().tiles().get("Open alerts"));
+            assertEquals(
+                    List.of("Harmed by its node of api: Rows 1.0", "KubepodsOomLoop of api: Rows 1.0"),
+                    rows(view.workloadOf(API).panel("Open alerts"), "alertname", "of", "workload"));
+        });
+    }
+
+    /** Both request 4Gi. The need of db is unknown, so its recorded need is its request. */
+    @TestFactory
+    List<DynamicTest> whoRequestsTooMuch() throws Exception {
+        Map.of("api", 1, "db", 4).forEach((workload, need) -> {
+            write(recorded("workload:kubepods_memory_request_bytes:sum", workload), HOUR, 0, age -> 4 * GIB);
+            write(recorded("workload:kubepods_pods:count", workload), HOUR, 0, age -> 1);
+            write(
+                    recorded("workload:kubepods_memory_recommended_request_bytes:max", workload),
+                    HOUR,
+                    0,
+                    age -> need * GIB);
+        });
+        Map<String, String> withheld = recorded("workload_container:kubepods_recommendation_withheld:max", "db");
+        withheld.putAll(Map.of("setting", "requests.memory", "reason", "cache_use_unknown"));
+        write(withheld, HOUR, 0, age -> 1);
+
+        return ask(view -> assertEquals(
+                List.of("api in shop: Above the need 3072.0, Requested 4096.0", "db in shop: Requested 4096.0"),
+                rows(
+                        new OpenedDashboard(view.url, "kubepods-workloads", view.range, NOW, Map.of())
+                                .foldedPanel("Memory requests"),
+                        "workload",
+                        "in",
+                        "namespace")));
+    }
+
+    private static Map<String, String> recorded(String name, String workload) {
+        return new HashMap<>(Map.of("__name__", name, "namespace", "shop", "workload", workload));
+    }
+
     @TestFactory
     List<DynamicTest> whatIsDelayedMostNow() throws Exception {
         for (int i = 0; i < 8; i++) {
@@ -346,8 +408,8 @@ class PrometheusOnCallLiveTest {
                     .filter(pod -> spikes.getOrDefault(pod, 0L) < view.range)
                     .collect(Collectors.toSet());
             OpenedDashboard cluster = view.cluster();
-            for (String graph : List.of("Throttle ratio", "Delay", "Memory / limit", "Working set")) {
-                List<Series> lines = graph.equals("Working set") ? cluster.foldedPanel(graph) : cluster.panel(graph);
+            for (String graph : List.of("Throttle ratio", "Delay", "Memory / limit")) {
+                List<Series> lines = cluster.panel(graph);
                 assertEquals(
                         inRange.stream().map(Pod::name).collect(Collectors.toSet()),
                         lines.stream()
@@ -431,24 +493,27 @@ class PrometheusOnCallLiveTest {
         });
     }
 
-    /** The agent of node n1 is down, and n2 was removed. */
+    /** The agent of node n1 is down, n2 was removed, and a rollout has deleted a pod of n0. */
     @TestFactory
     List<DynamicTest> whichReplicaAndOnWhichNode() throws Exception {
         for (int i = 0; i < 3; i++) {
             Pod pod = new Pod("shop", "api", i);
-            long end = 5 * MINUTE * i;
+            long end = 6 * MINUTE * i;
             double percent = 30 * (i + 1);
             write(pod.series("pod_info"), HOUR, end, age -> 1);
             write(pod.series(RATIO), HOUR, end, age -> percent / 1_000);
             write(pod.series(UNRECLAIMABLE), HOUR, end, age -> percent / 100);
             Map<String, String> up = Map.of("__name__", "up", "job", "agent", "instance", pod.node);
             write(up, HOUR, i == 2 ? end : 0, age -> age >= end ? 1 : 0);
+            write(Map.of("__name__", "kubepods_node_info", "job", "agent", "instance", pod.node), HOUR, end, age -> 1);
         }
+        write(new Pod("shop", "api", "api-old", "n0").series("pod_info"), HOUR, 6 * MINUTE, age -> 1);
         return ask(view -> assertEquals(
                 List.of(
-                        "api-7c6b5d8f90-x0000 on n0: Agent 1.0, Memory 0.3, Throttled 0.03",
-                        "api-7c6b5d8f90-x0001 on n1: Agent 0.0, Memory 0.6, Throttled 0.06",
-                        "api-7c6b5d8f90-x0002 on n2: Agent 2.0, Memory 0.9, Throttled 0.09"),
+                        "api-7c6b5d8f90-x0000 on n0: State 1.0, Memory 0.3, Throttled 0.03",
+                        "api-7c6b5d8f90-x0001 on n1: State 2.0, Memory 0.6, Throttled 0.06",
+                        "api-7c6b5d8f90-x0002 on n2: State 3.0, Memory 0.9, Throttled 0.09",
+                        "api-old on n0: State 3.0"),
                 rows(view.workloadOf(API).panel("Replicas"), "pod", "on", "instance")));
     }
 
@@ -485,10 +550,10 @@ class PrometheusOnCallLiveTest {
         writeProblem(second, "probe_failed", "critical", HOUR, 0);
         return ask(view -> assertEquals(
                 List.of(
-                        "oom_killed is critical: Reported now 1.0",
-                        "probe_failed is critical: Reported now 1.0",
-                        "probe_failed is warning: Reported now 1.0",
-                        "throttled is warning: Reported now 0.0"),
+                        "oom_killed is critical: Still there 1.0",
+                        "probe_failed is critical: Still there 1.0",
+                        "probe_failed is warning: Still there 1.0",
+                        "throttled is warning: Still there 0.0"),
                 rows(view.workloadOf(API).panel("Problems"), "problem", "is", "severity")));
     }
 
@@ -567,7 +632,7 @@ class PrometheusOnCallLiveTest {
 
     private static Map<String, String> ofNode(String metric, String... more) {
         Map<String, String> labels = API.series(metric, more);
-        labels.keySet().removeAll(Set.of("namespace", "pod", "container"));
+        labels.keySet().removeAll(Set.of("namespace", "pod", "container", "workload"));
         return labels;
     }
 

@@ -72,7 +72,8 @@ record WorkloadFixes(
                         .map(each -> inBlock(each, own))
                         .orElse(own))
                 .toList();
-        return new PodReport.Recommended(block.container(), block.observedMinutes(), settings, block.notes());
+        return new PodReport.Recommended(
+                block.container(), block.observedMinutes(), settings, block.podSettings(), block.notes());
     }
 
     private static AdviceReport.Setting inBlock(WorkloadAdvice.Setting decided, AdviceReport.Setting own) {

@@ -3,9 +3,11 @@ package io.kubepods.diagnosis.checks;
 import io.kubepods.diagnosis.Alert;
 import io.kubepods.diagnosis.Check;
 import io.kubepods.diagnosis.Facts;
+import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.HumanUnits;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trigger;
+import io.kubepods.model.kubelet.Resize;
 import java.util.List;
 
 public final class Drift implements Check {
@@ -16,7 +18,7 @@ public final class Drift implements Check {
                         Scope.POD_AND_CONTAINERS,
                         "A kernel file of the pod or a container does not match the spec in two reads in a row. The agent allows 30 s for a resize that it has not seen yet."
                                 + " If the kubelet's version is too new for this agent, files other than memory.max give only a note.",
-                        "Find out what wrote it: a tool on the node, an NRI plugin, or a resize that failed. A new pod gets the spec's values.")
+                        "After a resize, replace the pod. Otherwise find out what wrote the file, such as a tool on the node or an NRI plugin. A new pod gets the spec's values.")
                 .alerts(Trigger.afterMinutes(Alert.PROBLEM, 29));
     }
 
@@ -38,6 +40,12 @@ public final class Drift implements Check {
             return all.isEmpty()
                     ? Result.FINE
                     : Result.unknown("the kernel's files", "they differ from the spec, but may be changing");
+        }
+        if (facts.spec().resize() == Resize.DONE) {
+            return Result.of(describe(facts, confirmed)
+                    .severity(40)
+                    .evidence("A resize has probably not reached the kernel.")
+                    .fix(FixWords.REPLACE_POD));
         }
         return Result.of(describe(facts, confirmed)
                 .severity(40)

@@ -123,9 +123,7 @@ public final class AdviceReporter {
                 minutes(advice),
                 advice.savings(),
                 settings(advice),
-                advice.podSettings().stream()
-                        .map(each -> setting(each.nameInPod(), each))
-                        .toList(),
+                podSettings(advice),
                 Stream.concat(
                                 row.problems.stream().flatMap(AdviceReporter::optionNote),
                                 advice.notes().stream().map(AdviceSentences::of))
@@ -157,6 +155,7 @@ public final class AdviceReporter {
                 settings(advice).stream()
                         .map(each -> withEstimate(each, problems))
                         .toList(),
+                podSettings(advice),
                 notes.stream().map(AdviceSentences::of).toList());
     }
 
@@ -190,6 +189,12 @@ public final class AdviceReporter {
         return advice.settings().stream()
                 .filter(each -> each.recommended() != Quantities.ABSENT || each.isWithheld())
                 .map(each -> setting(each.name(), each))
+                .toList();
+    }
+
+    private static List<AdviceReport.Setting> podSettings(Recommendation advice) {
+        return advice.podSettings().stream()
+                .map(each -> setting(each.nameInPod(), each))
                 .toList();
     }
 

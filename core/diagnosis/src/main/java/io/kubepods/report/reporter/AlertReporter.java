@@ -25,7 +25,9 @@ import io.kubepods.report.AlertReport;
 import io.kubepods.report.PodReport;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -155,7 +157,8 @@ public record AlertReporter(List<AlertStatus> all, Blames blames, Instant now) {
 
     private AlertReport missing(PodReport pod, Problem problem, List<AlertStatus> own) {
         List<Trigger> triggers = Catalogue.triggers(problem.id());
-        String subject = problem.id() + forContainer(problem.container());
+        String subject = "the problem \"" + words(problem.id()) + "\""
+                + (problem.container() == null ? "" : " of container " + problem.container());
         Optional<Alert> covering = own.stream()
                 .filter(AlertReporter::isOpen)
                 .filter(each -> triggers.stream().anyMatch(trigger -> covers(each, trigger, problem)))
@@ -192,6 +195,13 @@ public record AlertReporter(List<AlertStatus> all, Blames blames, Instant now) {
                 null,
                 null,
                 (isSingleEvent ? "No new alert about " : "No alert about ") + subject + ". " + reason);
+    }
+
+    /** "OOM killed" for oom_killed. */
+    private static String words(String id) {
+        return Stream.of(id.split("_", -1))
+                .map(word -> word.matches("oom|cpu|io") ? word.toUpperCase(Locale.ROOT) : word)
+                .collect(Collectors.joining(" "));
     }
 
     private static boolean covers(AlertStatus open, Trigger trigger, Problem problem) {

@@ -18,6 +18,7 @@ import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.Finding;
+import io.kubepods.measure.history.MemoryHistory;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.NodeState;
@@ -267,9 +268,11 @@ public final class NodeReporter {
         CgroupSample sample = container.cgroup().sample();
         long file = sample.memoryStat(MemoryStat.FILE);
         long shmem = sample.memoryStat(MemoryStat.SHMEM);
+        MemoryHistory peaks = container.memoryPeak().history();
         return new Memory(
                 Known.amount(sample.single(CgroupFile.MEMORY_CURRENT)),
                 Known.amount(sample.workingSet()),
+                peaks == null ? null : peaks.highest(),
                 Known.amount(container.limit(CgroupFile.MEMORY_MAX)),
                 Known.amount(sample.memoryStat(MemoryStat.ANON)),
                 Known.amount(shmem),

@@ -1,0 +1,60 @@
+package io.kubepods.agent.view;
+
+import io.kubepods.report.NodeReport;
+import io.kubepods.report.PodName;
+import io.kubepods.report.TerminationReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the names of this node's pods and workloads in a text, so that a page can link to them. */
+final class PodLinks {
+    private static final Pattern NAME = Pattern.compile("(?<![\\w./-])[a-z0-9-]+/[a-z0-9.-]*[a-z0-9]");
+
+    /** Each is NAMESPACE/NAME. */
+    private final NavigableSet<String> pods;
+
+    private final String own;
+
+    record Part(String text, boolean isPod) {}
+
+    private PodLinks(NavigableSet<String> pods, String own) {
+        this.pods = pods;
+        this.own = own;
+    }
+
+    /** @param own the name of the page's pod, which gets no link */
+    static PodLinks of(NodeReport node, TerminationReport ends, String own) {
+        return new PodLinks(
+                Stream.concat(node.containers().stream(), ends.terminations().stream())
+                        .map(PodName::podPath)
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                own);
+    }
+
+    List<Part> split(String text) {
+        List<Part> parts = new ArrayList<>();
+        int from = 0;
+        for (MatchResult name : NAME.matcher(text)
+                .results()
+                .filter(each -> isLinked(each.group()))
+                .toList()) {
+            parts.add(new Part(text.substring(from, name.start()), false));
+            parts.add(new Part(name.group(), true));
+            from = name.end();
+        }
+        parts.add(new Part(text.substring(from), false));
+        return parts;
+    }
+
+    /** A workload's name is the start of its pods' names. {@link PodSearch} finds them by that. */
+    private boolean isLinked(String name) {
+        String replica = pods.ceiling(name + "-");
+        return !name.equals(own) && (pods.contains(name) || (replica != null && replica.startsWith(name + "-")));
+    }
+}

@@ -1,0 +1,5 @@
+@param String title
+@param String detail
+@param java.util.List<String> yaml
+<h3>${title} <span>${detail}</span> <button class="copy" type="button" hidden>Copy</button></h3>
+<pre class="yaml">${String.join("\n", yaml) + "\n"}</pre>
