@@ -132,12 +132,12 @@ class PrometheusAlertmanagerLiveTest {
                     await(alertmanager, alert -> is(alert, "KubepodsOom")).path("annotations");
             String description = oom.path("description").asString();
             assertEquals(
-                    "Container recommender of Deployment shop/recommender ran out of memory.",
+                    "Container basket of Deployment web/basket ran out of memory.",
                     oom.path("summary").asString());
-            assertTrue(description.contains(" at a memory limit of 192Mi (container_limit). "), description);
-            assertTrue(description.contains(" Raise limits.memory to 384Mi"), description);
+            assertTrue(description.contains(" at a memory limit of 256Mi (container_limit). "), description);
+            assertTrue(description.contains(" Raise limits.memory to 512Mi"), description);
             assertTrue(
-                    description.endsWith(" Run: kubectl kubepods explain Deployment/recommender -n shop --since 1d"),
+                    description.endsWith(" Run: kubectl kubepods explain Deployment/basket -n web --since 1d"),
                     description);
             assertTrue(oom.path("runbook_url").asString().endsWith("#kubepodsoom"));
 
@@ -161,7 +161,7 @@ class PrometheusAlertmanagerLiveTest {
 
     private static boolean is(JsonNode alert, String name) {
         return alert.at("/labels/alertname").asString().equals(name)
-                && alert.at("/labels/container").asString("").equals("recommender");
+                && alert.at("/labels/container").asString("").equals("basket");
     }
 
     /** Alertmanager repeats each alert, so one that is skipped here comes again. */

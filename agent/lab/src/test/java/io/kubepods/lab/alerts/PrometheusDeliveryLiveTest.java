@@ -59,7 +59,7 @@ class PrometheusDeliveryLiveTest {
                     "Container api of Pod shop/api-0 ran out of memory.",
                     alert.at("/annotations/summary").asString());
             assertEquals(
-                    "The kernel killed a process at a memory limit of 256Mi (container_limit). Raise limits.memory to 512Mi,"
+                    "The kernel killed a process at a memory limit of 256Mi (container_limit). One of the pods is api-0. Raise limits.memory to 512Mi,"
                             + " and requests.memory to 256Mi if the nodes have room."
                             + " Run: kubectl kubepods explain Pod/api-0 -n shop --since 1d",
                     alert.at("/annotations/description").asString());

@@ -58,7 +58,10 @@ public final class SimulatedRuler {
             // promtool's clock starts at 0.
             boolean isTime = sample.name().matches(".*_(timestamp|start_time)_seconds");
             series.computeIfAbsent(selector(sample), key -> new HashMap<>())
-                    .put(scrapes, Double.toString(sample.value() - (isTime ? start : 0)));
+                    .put(
+                            scrapes,
+                            Double.toString(sample.value() - (isTime ? start : 0))
+                                    .replace("Infinity", "Inf"));
         }
         scrapes++;
     }

@@ -92,7 +92,14 @@ class GrafanaLiveTest {
         Path site = directory.resolve("site");
         run("npm", "install", "--no-save", "--prefer-offline");
         run("node", "build.js", site.toString());
-        prometheus = new RunningPrometheus(directory, "{}", RemoteWrite.FLAG, "--web.user-assets=" + site);
+        // Prometheus refuses samples that are older than half a block, and the tests write in any order.
+        prometheus = new RunningPrometheus(
+                directory,
+                "{}",
+                RemoteWrite.FLAG,
+                "--web.user-assets=" + site,
+                "--storage.tsdb.min-block-duration=30d",
+                "--storage.tsdb.max-block-duration=30d");
         prometheus.await("1", "vector(1)");
         last = RecordedDemo.write(directory.resolve("demo"), prometheus, END);
         browser = new Browser(directory.resolve("profile"));

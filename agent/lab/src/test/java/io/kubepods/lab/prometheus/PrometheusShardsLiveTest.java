@@ -72,7 +72,7 @@ class PrometheusShardsLiveTest {
                 + "\",workload_kind=\"DaemonSet\",workload=\"agent\"";
         String pod = start + "namespace=\"shop\",pod=\"web-" + node + "\"";
         String workload = pod + ",workload_kind=\"Deployment\",workload=\"web\"";
-        String container = pod + ",container=\"c\"";
+        String container = workload + ",container=\"c\"";
         double need = (node.equals("a") ? 100 : 124) * MIB;
         for (int hour = firstHour; hour < WEEK / HOUR; hour++) {
             long time = BEGIN + (long) hour * HOUR;

@@ -285,7 +285,7 @@ class PrometheusWeekLiveTest {
     private static void replica(StringBuilder out, String kind, String pod, long need, IntPredicate hours) {
         String labels = "{instance=\"n\",namespace=\"shop\",pod=\"" + pod + "\"";
         String workload = labels + ",workload_kind=\"" + kind + "\",workload=\"" + pod.replaceFirst("-.*", "") + "\"";
-        String container = labels + ",container=\"c\"";
+        String container = workload + ",container=\"c\"";
         for (int hour = 0; hour < WEEK / SCRAPE_SECONDS; hour++) {
             long time = BEGIN + (long) hour * SCRAPE_SECONDS;
             if (hours.test(hour)) {
@@ -293,8 +293,8 @@ class PrometheusWeekLiveTest {
                 sample(out, "pod_info" + workload, kind.equals("CronJob") ? -1 : 1, time);
                 sample(out, "container_memory_usage_bytes" + container, kind.equals("CronJob") ? -1 : 1, time);
                 sample(out, "container_memory_recommended_limit_bytes" + container, (double) need, time);
-                sample(out, "pod_memory_request_bytes" + labels, 4_000, time);
-                sample(out, "pod_memory_recommended_request_bytes" + labels, need < 0 ? 4_000 : (double) need, time);
+                sample(out, "pod_memory_request_bytes" + workload, 4_000, time);
+                sample(out, "pod_memory_recommended_request_bytes" + workload, need < 0 ? 4_000 : (double) need, time);
                 sample(out, "container_memory_recommended_request_bytes" + container, (double) need, time);
                 sample(
                         out,
@@ -332,7 +332,7 @@ class PrometheusWeekLiveTest {
         String ofWorkload = labels + ",workload_kind=\"Deployment\",workload=\"" + workload.name() + "\"";
         Recommendation advice = container.recommendation();
         sample(out, "pod_info" + ofWorkload, 1, time);
-        sample(out, "container_memory_usage_bytes" + labels + ",container=\"c\"", 1, time);
+        sample(out, "container_memory_usage_bytes" + ofWorkload + ",container=\"c\"", 1, time);
         sample(
                 out,
                 "pod_recommendation_observed_seconds" + ofWorkload,
@@ -341,7 +341,7 @@ class PrometheusWeekLiveTest {
         for (ResourceSetting setting : advice.settings()) {
             boolean isCpu = setting.resource() == Resource.CPU;
             String start = isCpu ? "container_cpu_" : "container_memory_";
-            String end = (setting.isLimit() ? "limit" : "request") + (isCpu ? "_cores" : "_bytes") + labels
+            String end = (setting.isLimit() ? "limit" : "request") + (isCpu ? "_cores" : "_bytes") + ofWorkload
                     + ",container=\"c\"";
             double unit = isCpu ? 1e3 : 1;
             sample(out, start + "recommended_" + end, setting.need() / unit, time);

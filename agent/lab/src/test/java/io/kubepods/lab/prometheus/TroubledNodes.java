@@ -56,7 +56,8 @@ final class TroubledNodes {
     private static final int RESTART = 1_500;
     private static final int STEP = 10;
     private static final long LIMIT = 100 << 20;
-    private static final List<String> PODS = List.of("once", "unseen", "victim", "full", "full-pod", "bursts", "leaks");
+    private static final List<String> PODS =
+            List.of("once", "unseen", "victim", "full", "full-pod", "bursts", "leaks", "starved", "robbed");
 
     private final Path directory;
     private final Instant start;
@@ -230,7 +231,7 @@ final class TroubledNodes {
                 "cpu.stat",
                 PlainNode.cpuStat(second * 50_000L, second * 10L, throttled, throttled * 80_000));
         if (second % STEP == 0) {
-            setMemory(container("leaks"), Math.min(85, 10 + second / 50.0));
+            setMemory(container("leaks"), Math.min(85, 10 + second / 60.0));
             // One minute in four. The first stall makes the series exist, because the small profiles leave out zeros.
             boolean isStalled = second == 0 || (second > RECLAIM && (second - RECLAIM) / 60 % 4 == 0);
             stalledMicros += isStalled ? STEP * 400_000L : 0;
@@ -238,6 +239,7 @@ final class TroubledNodes {
             PlainNode.upwards(container("full"))
                     .forEach(at -> plain.write(at, "memory.pressure", "some" + line + "full" + line));
             plain.count(container("full"), Event.MAX, isStalled ? 1_000 : 0);
+            waitForTheNode();
         }
         switch (second) {
             case FIRST_OOM -> kill(container("once"), container("once"));
@@ -251,6 +253,19 @@ final class TroubledNodes {
             }
             default -> {}
         }
+    }
+
+    /** Each waits for half of the time: one for CPUs, and one because the kernel takes its pages. */
+    private void waitForTheNode() {
+        String line = " avg10=50.00 avg60=50.00 avg300=50.00 total=" + second * 500_000L + "\n";
+        plain.write(container("starved"), "cpu.stat", PlainNode.cpuStat(second * 100_000L, 0, 0, 0));
+        plain.write(container("starved"), "cpu.pressure", "some" + line + "full" + line);
+        plain.write(container("robbed"), "memory.pressure", "some" + line + "full" + line);
+        plain.write(podPath(PODS.indexOf("robbed")), "memory.pressure", "some" + line + "full" + line);
+        plain.write(
+                container("robbed"),
+                "memory.stat",
+                "anon 10485760\nfile 0\nshmem 0\ninactive_file 0\nactive_file 0\npgsteal " + second * 1_000L + "\n");
     }
 
     private void kill(String limit, String victim) {
