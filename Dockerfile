@@ -1,4 +1,4 @@
-# README.md says how to build it with Docker. deploy/check-image builds and runs it without Docker and a registry.
+# README.md says how to build it with Docker. deploy/checks/image builds and runs it without Docker and a registry.
 
 # Java's bytes are the same for every architecture; the runtime and its cache are not.
 FROM --platform=$BUILDPLATFORM docker.io/library/eclipse-temurin:25-jdk AS build

@@ -151,7 +151,7 @@ class EndToEndTest {
             }
             HttpResponse<String> none = LocalHttp.get(agent, "/pod?name=shop/order-ap");
             assertEquals(404, none.statusCode());
-            assertTrue(none.body().contains("did you mean shop/order-api?"), none.body());
+            assertTrue(none.body().contains("<a href=\"/pod?name=shop%2Forder-api\">shop/order-api</a>"), none.body());
             String json = get(agent, "/api/v1/node");
             assertTrue(json.contains("\"namespace\":\"shop\",\"pod\":\"order-api\",\"container\":\"api\""), json);
             assertTrue(json.contains("\"limitBytes\":178257920"), json);

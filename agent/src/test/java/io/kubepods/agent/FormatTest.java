@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,6 +34,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks one scrape in each format with a strict parser. */
@@ -62,6 +64,24 @@ class FormatTest {
                 assertEquals(text, openMetrics);
                 assertEquals(text, protobuf);
             }
+        }
+    }
+
+    /** The headers of curl, a browser, Prometheus 2, Prometheus 3 with and without native histograms, and VictoriaMetrics. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            TEXT         | */*
+            TEXT         | text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,image/webp,*/*;q=0.8
+            OPEN_METRICS | application/openmetrics-text;version=1.0.0,application/openmetrics-text;version=0.0.1;q=0.75,text/plain;version=0.0.4;q=0.5,*/*;q=0.1
+            PROTOBUF     | application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited;q=0.6,application/openmetrics-text;version=1.0.0;escaping=allow-utf-8;q=0.5,text/plain;version=0.0.4;q=0.3,*/*;q=0.2
+            OPEN_METRICS | application/openmetrics-text;version=1.0.0;escaping=allow-utf-8;q=0.6,application/openmetrics-text;version=0.0.1;q=0.5,text/plain;version=1.0.0;escaping=allow-utf-8;q=0.4,text/plain;version=0.0.4;q=0.3,*/*;q=0.2
+            TEXT         | text/plain;version=0.0.4;q=1,*/*;q=0.1
+            """)
+    void eachClientGetsItsFormat(Format format, String accept) throws Exception {
+        try (Agent agent = Agent.start(Fixtures.config(Fixtures.node("empty")))) {
+            assertEquals(
+                    Optional.of(format.contentType()),
+                    LocalHttp.get(agent, "/metrics", "Accept", accept).headers().firstValue("Content-Type"));
         }
     }
 

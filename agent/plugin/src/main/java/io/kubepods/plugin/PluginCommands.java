@@ -91,7 +91,7 @@ final class PluginCommands {
     private final Terminal terminal;
 
     PluginCommands(Map<String, String> environment, Terminal terminal) {
-        kubectl = new KubectlOptions(environment, terminal::error);
+        kubectl = new KubectlOptions(environment);
         this.terminal = terminal;
         output = new Output(terminal, () -> kubectl.destination(finder.flags()));
     }

@@ -21,9 +21,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,30 +170,12 @@ class CommandsTest {
         complains("Unknown option: '--xyz'. See --help.", Map.of(), "--xyz");
     }
 
-    /** Values in files of {@code docker --env-file}, from Windows, and in manifests. */
+    /** The files of {@code docker --env-file} keep quotes, and the carriage returns of Windows. */
     @Test
-    void ignoresSpacesAndQuotesAroundValues() {
-        String node = Fixtures.node("kubeadm") + "/";
-        Map<String, String> values = Map.of(
-                "--path.cgroupfs", node + "sys/fs/cgroup",
-                "--path.procfs", node + "proc",
-                "--pods.file", node + "pods.yaml",
-                "--kube.node-name", "oak-2",
-                "--web.listen-address", "*:10990",
-                "--web.telemetry-path", "/metrics",
-                "--sample.interval", "1.5s",
-                "--log.level", "warning",
-                "--log.format", "json");
-        for (String form : List.of("%s", " %s ", "%s\r", "\"%s\"", "'%s'\r", "\" %s\"")) {
-            Map<String, String> variables = new HashMap<>();
-            List<String> arguments = new ArrayList<>(List.of("snapshot"));
-            values.forEach((flag, value) -> {
-                String name = flag.substring(2).toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
-                variables.put("KUBEPODS_" + name, form.formatted(value));
-                arguments.add(flag + "=" + form.formatted(value));
-            });
-            assertEquals(0, run(variables, "snapshot"), errors::toString);
-            assertEquals(0, run(Map.of(), arguments.toArray(String[]::new)), errors::toString);
+    void refusesASwitchWithQuotesOrSpaces() {
+        for (String value : List.of("\"true\"", "'true'", "true\r", " true")) {
+            assertEquals(1, run(Map.of("KUBEPODS_WEB_KUBERNETES_AUTH", value), node()), errors::toString);
+            assertTrue(errors.toString(UTF_8).contains("--web.kubernetes-auth"), errors::toString);
         }
     }
 
@@ -474,7 +454,7 @@ class CommandsTest {
         assertEquals(1, run(Map.of(), node(), "--pods.file=" + broken));
         assertTrue(
                 errors.toString(UTF_8)
-                        .contains("Cannot use the pods file " + broken + ": it is not valid JSON or YAML: "),
+                        .contains("Cannot use the pods file " + broken + ": it is not valid JSON: line 1: "),
                 errors::toString);
         Path other = Files.writeString(directory.resolve("other.yaml"), "kind: Service\napiVersion: v1\n");
         complains(

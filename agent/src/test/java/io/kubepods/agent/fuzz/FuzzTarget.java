@@ -193,13 +193,15 @@ enum FuzzTarget {
 
         @Override
         void run(byte[] input) throws IOException {
-            Path file = Files.write(directory().resolve("pods"), input);
-            try {
-                new PodsFile(file, "", Set.of())
-                        .all()
-                        .forEach(pod -> check(!pod.uid().isEmpty(), pod::name));
-            } catch (IOException e) {
-                isOneLine(String.valueOf(e.getMessage()));
+            for (String name : List.of("pods.json", "pods.yaml")) {
+                Path file = Files.write(directory().resolve(name), input);
+                try {
+                    new PodsFile(file, "", Set.of())
+                            .all()
+                            .forEach(pod -> check(!pod.uid().isEmpty(), pod::name));
+                } catch (IOException e) {
+                    isOneLine(String.valueOf(e.getMessage()));
+                }
             }
         }
     },

@@ -34,7 +34,7 @@ class CpuAdviceBenchmark {
     private static final List<String> WORKLOADS =
             List.of(System.getProperty("benchmark.workloads", "steady,bursts,threads,peak,web,start,tmpfs,exporter,jvm")
                     .split(",", -1));
-    private static final Path SCRIPT = Repository.path("agent/lab/guest/advice.pl");
+    private static final Path SCRIPT = Repository.path("agent/lab/scenarios/kernel/advice.pl");
 
     private static final int WARM_SECONDS = Integer.getInteger("benchmark.warm", 30);
     private static final int ROUNDS = 5;

@@ -14,13 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Compares what monitoring agents cost on the same pods: this one, a C program that only reads files (lab/guest/rhythm.c), and cAdvisor if the
- * program {@code cadvisor} is on the PATH. They run on a real kernel in QEMU, whose clock counts instructions (lab/run-counted). Prints a
+ * Compares what monitoring agents cost on the same pods: this one, a C program that only reads files (lab/scenarios/kernel/rhythm.c), and cAdvisor if the
+ * program {@code cadvisor} is on the PATH. They run on a real kernel in QEMU, whose clock counts instructions (lab/vm/run-counted). Prints a
  * Markdown table. Run it as root: {@code ./mvnw -Pbenchmark verify -Dunit.tests.skip=true -Dit.test=CostBenchmark}. {@code
  * -Dbenchmark.pods=110,250} selects the numbers of pods.
  */
 class CostBenchmark {
-    private static final Path LAB = Repository.path("agent/lab");
 
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
@@ -39,10 +38,12 @@ class CostBenchmark {
 
     private static void measure(String pods, String jvm) throws Exception {
         Path jar = Path.of(System.getProperty("kubepods.jar", "target/kubepods-exporter.jar"));
-        List<String> command = new ArrayList<>(List.of(LAB + "/run-counted", "-m", "2048", "env"));
+        List<String> command = new ArrayList<>(
+                List.of(Repository.path("agent/lab/vm/run-counted").toString(), "-m", "2048", "env"));
         command.addAll(List.of("JAVA_HOME=" + System.getProperty("java.home"), "JAR=" + jar.toAbsolutePath()));
         command.addAll(List.of("JVM=" + jvm, "CADVISOR=" + cadvisor()));
-        command.addAll(List.of("bash", LAB + "/guest/cost.sh", pods));
+        command.addAll(List.of(
+                "bash", Repository.path("agent/lab/scenarios/kernel/cost.sh").toString(), pods));
         Process lab = new ProcessBuilder(command).redirectErrorStream(true).start();
         List<String> log = new ArrayList<>();
         try (BufferedReader output = lab.inputReader()) {

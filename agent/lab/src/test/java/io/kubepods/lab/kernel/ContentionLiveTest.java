@@ -17,7 +17,7 @@ class ContentionLiveTest {
         Path log = Files.createDirectories(Path.of("target/kernel-lab")).resolve("contention.log");
         Lab.run(
                 new ProcessBuilder(
-                        Lab.DIRECTORY + "/run-counted",
+                        Lab.DIRECTORY.resolve("vm/run-counted").toString(),
                         "-c",
                         "4",
                         "env",
@@ -25,7 +25,7 @@ class ContentionLiveTest {
                         "JAR=" + Path.of(System.getProperty("kubepods.jar")).toAbsolutePath(),
                         "ARCHIVE=none",
                         "bash",
-                        Lab.DIRECTORY + "/guest/contention.sh"),
+                        Lab.DIRECTORY.resolve("scenarios/kernel/contention.sh").toString()),
                 log);
         List<String> results = Files.readAllLines(log).stream()
                 .filter(line -> line.startsWith("result "))

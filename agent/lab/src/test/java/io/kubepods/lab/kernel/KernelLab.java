@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One run of a real kernel: {@code agent/lab/run} boots it as a process, and a script of {@code agent/lab/guest} runs the agent's jar in it.
+ * One run of a real kernel: {@code agent/lab/run} boots it as a process, and a script of {@code agent/lab/scenarios/kernel} runs the agent's jar in it.
  * The script's results and the console are kept below {@code target/kernel-lab}.
  *
  * <p>All tests run on {@link #KERNEL}. Tests whose result depends on the kernel run on {@link #kernels()}.
@@ -38,7 +38,7 @@ final class KernelLab {
         return Stream.of(KERNEL, DEBIANS_KERNEL).distinct().toList();
     }
 
-    /** Boots the kernel and runs {@code guest/<script> <arguments>} in it. */
+    /** Boots the kernel and runs {@code scenarios/kernel/<script> <arguments>} in it. */
     static KernelLab boot(String kernel, String script, String... arguments) throws IOException, InterruptedException {
         List<String> name = new ArrayList<>(List.of(script));
         name.addAll(List.of(arguments));
@@ -129,7 +129,7 @@ final class KernelLab {
                                 .toAbsolutePath(),
                 "ARCHIVE=" + archive,
                 "bash",
-                Lab.DIRECTORY.resolve("guest").resolve(script).toString()));
+                Lab.DIRECTORY.resolve("scenarios/kernel").resolve(script).toString()));
         command.addAll(List.of(arguments));
         Lab.run(new ProcessBuilder(command).directory(results.toFile()), results.resolve("console.log"));
     }

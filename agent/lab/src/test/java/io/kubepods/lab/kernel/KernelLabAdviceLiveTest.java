@@ -65,7 +65,7 @@ class KernelLabAdviceLiveTest {
                         "bash",
                         "-c",
                         install,
-                        Lab.DIRECTORY.resolve("packages.sh").toString()),
+                        Lab.DIRECTORY.resolve("tools/packages.sh").toString()),
                 directory.resolve("apt.log"));
         List<Run> runs = KernelLab.boot(KernelLab.KERNEL, "advice.sh", arguments.split(" ", -1))
                 .text("runs.tsv")

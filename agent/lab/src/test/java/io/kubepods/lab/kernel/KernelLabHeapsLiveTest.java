@@ -75,7 +75,8 @@ class KernelLabHeapsLiveTest {
         Path programs = Path.of("target/heap-programs").toAbsolutePath();
         Lab.clear(programs);
         Lab.run(
-                new ProcessBuilder(Lab.DIRECTORY.resolve("build-runtimes").toString(), programs.toString()),
+                new ProcessBuilder(
+                        Lab.DIRECTORY.resolve("scenarios/kernel/build-runtimes").toString(), programs.toString()),
                 programs.resolve("build.log"));
         Files.writeString(programs.resolve("options"), "-Xmx333m");
         Files.writeString(programs.resolve("classpath"), ".");

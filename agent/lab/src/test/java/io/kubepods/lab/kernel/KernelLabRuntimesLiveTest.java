@@ -22,8 +22,8 @@ import tools.jackson.databind.ObjectMapper;
 /** The verdicts on real JVMs, Node.js and Go programs: {@code ./mvnw -Pkernel-lab verify}, as root on Debian 12. */
 class KernelLabRuntimesLiveTest {
     private static final String BUILD = """
-            ./go build -o "$1/spin" guest/spin.go
-            ./build-runtimes "$1"
+            tools/conda-forge-go build -o "$1/spin" scenarios/kernel/spin.go
+            scenarios/kernel/build-runtimes "$1"
             """;
 
     private static KernelLab lab;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledIfSystemProperty(named = "kernel.lab.programs", matches = "true")
 class KernelLabServicesLiveTest {
     private static final String INSTALL =
-            ". packages.sh; install_packages tomcat10-user prometheus curl; command -v node || install_packages nodejs";
+            ". tools/packages.sh; install_packages tomcat10-user prometheus curl; command -v node || install_packages nodejs";
 
     private static KernelLab lab;
 

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * The image and the chart on a real cluster with Prometheus. {@code agent/lab/cluster/guest.sh} has the steps. {@code -Dkubepods.image=FILE}
+ * The image and the chart on a real cluster with Prometheus. {@code agent/lab/scenarios/cluster/guest.sh} has the steps. {@code -Dkubepods.image=FILE}
  * takes a ready archive of the image.
  */
 class ClusterLiveTest {

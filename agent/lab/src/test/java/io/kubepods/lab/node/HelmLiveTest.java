@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Follows the fixes for releases of Helm 4, and then upgrades them and rolls them back. {@code agent/lab/helm/guest.sh} has the steps. */
+/** Follows the fixes for releases of Helm 4, and then upgrades them and rolls them back. {@code agent/lab/scenarios/helm/guest.sh} has the steps. */
 @Order(SharedCluster.BETWEEN)
 class HelmLiveTest {
     @Test

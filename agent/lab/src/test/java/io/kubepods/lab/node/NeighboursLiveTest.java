@@ -12,7 +12,7 @@ import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A noisy Deployment beside two web servers on a real cluster. {@code agent/lab/neighbours/guest.sh} has the steps, and ends when the alert has closed. */
+/** A noisy Deployment beside two web servers on a real cluster. {@code agent/lab/scenarios/neighbours/guest.sh} has the steps, and ends when the alert has closed. */
 class NeighboursLiveTest {
     @Test
     @Timeout(value = 50, unit = TimeUnit.MINUTES)

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One run of {@code agent/lab/NAME/guest.sh} on a real Kubernetes node. Its results are kept in {@code target/NAME-lab/out}. */
+/** One run of {@code agent/lab/scenarios/NAME/guest.sh} on a real Kubernetes node. Its results are kept in {@code target/NAME-lab/out}. */
 final class NodeLab {
     /** Below JUnit's timeout, so that a test that hangs shows its last step. */
     private static final String TIMEOUT_SECONDS = "1700";
@@ -31,7 +31,7 @@ final class NodeLab {
         share = Path.of("target", name + "-lab").toAbsolutePath();
         Lab.clear(share);
         out = Files.createDirectory(share.resolve("out"));
-        try (Stream<Path> files = Files.list(Lab.DIRECTORY.resolve(name))) {
+        try (Stream<Path> files = Files.list(Lab.DIRECTORY.resolve("scenarios").resolve(name))) {
             for (Path file : files.toList()) {
                 Files.copy(file, share.resolve(file.getFileName()));
             }
@@ -62,7 +62,7 @@ final class NodeLab {
         if (image == null) {
             image = share.resolve("image.tar").toString();
             Lab.run(
-                    new ProcessBuilder(Repository.path("deploy/check-image").toString(), "--archive", image),
+                    new ProcessBuilder(Repository.path("deploy/checks/image").toString(), "--archive", image),
                     share.resolve("image.log"));
         }
         Lab.run(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The agent on a node like kind's: a container whose kubelet has the cgroup root /kubelet. {@code agent/lab/kind} has the steps. */
+/** The agent on a node like kind's: a container whose kubelet has the cgroup root /kubelet. {@code agent/lab/scenarios/kind} has the steps. */
 class NodeLabKindLiveTest {
     private static final String POD = "lab/shop-node-lab/";
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Follows only Alertmanager's messages on a real cluster. {@code agent/lab/obey/guest.sh} has the steps. */
+/** Follows only Alertmanager's messages on a real cluster. {@code agent/lab/scenarios/obey/guest.sh} has the steps. */
 class ObedientUserLiveTest {
     private static final Pattern RAISE =
             Pattern.compile("(?m)^(\\d+) (\\w+) .*Raise limits\\.\\w+(?: and \\S+)? to (\\w+)");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
-/** Compares the README's query for OOM kills with the kernel's log of a real node. {@code agent/lab/counter/guest.sh} has the steps. */
+/** Compares the README's query for OOM kills with the kernel's log of a real node. {@code agent/lab/scenarios/counter/guest.sh} has the steps. */
 class OomCounterLiveTest {
     private static NodeLab lab;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Compares the alerts about real OOM kills with the kernel's log. {@code agent/lab/kills/guest.sh} has the steps. */
+/** Compares the alerts about real OOM kills with the kernel's log. {@code agent/lab/scenarios/kills/guest.sh} has the steps. */
 class OomKillsBenchmark {
     private static final Pattern KILL =
             Pattern.compile("task_memcg=\\S*-pod([0-9a-f_]{36})\\.slice/cri-containerd-(\\w+)");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** The plugin's archive on a real cluster that has no agent and no Java. {@code agent/lab/plugin-alone/guest.sh} has the steps. */
+/** The plugin's archive on a real cluster that has no agent and no Java. {@code agent/lab/scenarios/plugin-alone/guest.sh} has the steps. */
 class PluginAloneLiveTest {
     private static NodeLab lab;
 

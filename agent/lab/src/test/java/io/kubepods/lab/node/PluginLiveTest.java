@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The kubectl plugin on a real cluster. {@code agent/lab/plugin/guest.sh} has the steps. */
+/** The kubectl plugin on a real cluster. {@code agent/lab/scenarios/plugin/guest.sh} has the steps. */
 @Order(SharedCluster.LAST) // it leaves the agent behind TLS and tokens
 class PluginLiveTest {
     private static NodeLab lab;

@@ -11,7 +11,7 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
 
-/** The cluster of {@code agent/lab/shared/guest.sh}. It starts when a test first needs it, and ends with the JVM. */
+/** The cluster of {@code agent/lab/scenarios/shared/guest.sh}. It starts when a test first needs it, and ends with the JVM. */
 final class SharedCluster {
     /** The order of its tests. They come after all others, so that it does not run beside another cluster. */
     static final int FIRST = Order.DEFAULT + 1;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The peaks of memory on a real cluster, with scrapes every 30 s. {@code agent/lab/spikes/guest.sh} has the steps. */
+/** The peaks of memory on a real cluster, with scrapes every 30 s. {@code agent/lab/scenarios/spikes/guest.sh} has the steps. */
 class SpikesLiveTest {
     private static final long SPIKE_BYTES = 40 << 20;
     private static final double LIMIT_OF_KILLED = 32 << 20;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * An eviction and a restart of the agent on a real cluster. {@code agent/lab/terminations/guest.sh} has the steps. The exam has the verdicts
+ * An eviction and a restart of the agent on a real cluster. {@code agent/lab/scenarios/terminations/guest.sh} has the steps. The exam has the verdicts
  * for all kinds of ends.
  */
 @Order(SharedCluster.BETWEEN)

@@ -171,13 +171,14 @@ class PrometheusWeekLiveTest {
         replica(metrics, "Deployment", "killed-0", 640, hour -> hour == 100);
         replica(metrics, "Deployment", "killed-1", Quantities.ABSENT, hour -> hour == 100);
         replica(metrics, "Deployment", "small-0", 900, hour -> hour > 166);
-        String of = "_bytes{instance=\"n\",namespace=\"shop\",container=\"c\",pod=";
+        String limit =
+                "container_memory_limit_bytes{instance=\"n\",namespace=\"shop\",container=\"c\",pod=\"%1$s-0\",workload_kind=\"Deployment\",workload=\"%1$s\"";
         for (long hour = 0; hour < WEEK / SCRAPE_SECONDS; hour++) {
             long time = BEGIN + hour * SCRAPE_SECONDS;
-            sample(metrics, "container_memory_limit" + of + "\"raised-0\"", hour < 160 ? 4_000 : 8_000, time);
-            sample(metrics, "container_memory_limit" + of + "\"killed-0\"", 512, time);
-            sample(metrics, "container_memory_limit" + of + "\"withheld-0\"", 4_000, time);
-            sample(metrics, "container_memory_limit" + of + "\"small-0\"", 512, time);
+            sample(metrics, limit.formatted("raised"), hour < 160 ? 4_000 : 8_000, time);
+            sample(metrics, limit.formatted("killed"), 512, time);
+            sample(metrics, limit.formatted("withheld"), 4_000, time);
+            sample(metrics, limit.formatted("small"), 512, time);
         }
         try (RunningPrometheus prometheus = new RecordedWeek(directory).withRules(metrics)) {
             assertEquals(

@@ -255,9 +255,10 @@ final class TroubledNodes {
         }
     }
 
-    /** Each waits for half of the time: one for CPUs, and one because the kernel takes its pages. */
+    /** After the restart, each waits for half of the time: one for CPUs, and one because the kernel takes its pages. */
     private void waitForTheNode() {
-        String line = " avg10=50.00 avg60=50.00 avg300=50.00 total=" + second * 500_000L + "\n";
+        String line =
+                " avg10=0.00 avg60=0.00 avg300=0.00 total=" + (1 + Math.max(0, second - RESTART) * 500_000L) + "\n";
         plain.write(container("starved"), "cpu.stat", PlainNode.cpuStat(second * 100_000L, 0, 0, 0));
         plain.write(container("starved"), "cpu.pressure", "some" + line + "full" + line);
         plain.write(container("robbed"), "memory.pressure", "some" + line + "full" + line);

@@ -1,15 +1,18 @@
 package io.kubepods.plugin.answers;
 
+import io.kubepods.model.kubelet.Workload;
+import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Events;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** Decides for the gate whether a failing pod may only be waiting for something that was deployed with it, such as its database. */
-record Dependencies(Snapshot snapshot) {
+final class Dependencies {
     /** What a new workload needs may also be outside its namespace, or come from an operator. */
     private static final Duration INSTALLATION = Duration.ofMinutes(5);
 
@@ -19,8 +22,21 @@ record Dependencies(Snapshot snapshot) {
     private static final Duration TOGETHER = Duration.ofMinutes(3);
     private static final Duration START_WITHOUT_PROBE = Duration.ofMinutes(2);
 
+    private final Rollout rollout;
+    private final List<ApiPod> ofOtherWorkloads;
+
+    Dependencies(Snapshot snapshot) {
+        rollout = snapshot.rollout();
+        Workload own =
+                new Workload(rollout.workload().kind(), rollout.workload().name());
+        ofOtherWorkloads = snapshot.api().pods().stream()
+                .filter(each -> !each.pod().workload().equals(own))
+                .flatMap(each -> ApiPod.of(each.json(), Events.UNREADABLE, snapshot.time()).stream())
+                .toList();
+    }
+
     boolean isBeingInstalled(ApiPod pod) {
-        return snapshot.rollout().revisions().stream().allMatch(each -> each.number() == 1)
+        return rollout.revisions().stream().allMatch(each -> each.number() == 1)
                 && !pod.isOlder(pod.created(), INSTALLATION);
     }
 
@@ -28,10 +44,7 @@ record Dependencies(Snapshot snapshot) {
     boolean mayExplain(ApiPod pod, JsonNode exit) {
         Instant startedAt = Api.time(exit, "startedAt", pod.now());
         return isBeingInstalled(pod)
-                || snapshot.api().pods().stream()
-                        .filter(each ->
-                                !each.pod().workload().equals(pod.parsed().workload()))
-                        .flatMap(each -> ApiPod.of(each.json(), Events.UNREADABLE, pod.now()).stream())
+                || ofOtherWorkloads.stream()
                         .filter(other -> Duration.between(other.created(), pod.created())
                                         .abs()
                                         .compareTo(TOGETHER)

@@ -5,6 +5,7 @@ import static io.kubepods.diagnosis.HumanUnits.count;
 import static io.kubepods.plugin.objects.ApiPod.lastRun;
 
 import io.kubepods.diagnosis.Cause;
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.model.kubelet.Unready;
 import io.kubepods.plugin.check.WorkloadProblems;
@@ -13,7 +14,6 @@ import io.kubepods.plugin.check.workload.Revision;
 import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.judge.Judge;
-import io.kubepods.plugin.judge.Verdicts;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -76,14 +77,16 @@ public record Gate(State state, String reason) {
         if (current == null) {
             return new Gate(State.WAITING, "the controller has not created the new revision yet");
         }
-        Verdicts verdicts = Judge.judge(snapshot);
+        Map<ObjectRef, List<Problem>> problems = Judge.judge(snapshot).bySubject();
+        Dependencies dependencies = new Dependencies(snapshot);
         List<ApiPod> pods = rollout.podsOf(current);
         return pods.stream()
-                .flatMap(pod -> verdicts.of(pod.ref()).stream()
-                        .flatMap(problem -> failure(problem, pod, new Dependencies(snapshot)).stream())
+                .flatMap(pod -> problems.getOrDefault(pod.ref(), List.of()).stream()
+                        .flatMap(problem -> failure(problem, pod, dependencies).stream())
                         .map(why -> "pod " + pod.parsed().name() + ": " + why))
                 .findFirst()
-                .or(() -> failure(verdicts.of(rollout.workload().ref()), rollout, pods, snapshot.time()))
+                .or(() -> failure(
+                        problems.getOrDefault(rollout.workload().ref(), List.of()), rollout, pods, snapshot.time()))
                 .map(why -> new Gate(State.FAILED, current + " cannot become healthy (" + why + ")"))
                 .orElseGet(() -> progress(rollout, current, pods));
     }

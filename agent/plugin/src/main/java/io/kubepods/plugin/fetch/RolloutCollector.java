@@ -6,8 +6,10 @@ import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.check.workload.Revision;
 import io.kubepods.plugin.check.workload.Rollout;
+import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
+import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,6 +18,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,12 +84,17 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
 
     private Rollout rollout(Controller workload, List<Revision> revisions, List<JsonNode> pods, Events events) {
         Instant now = clock.instant();
+        Map<String, List<Event>> byPod = events.all().stream().collect(Collectors.groupingBy(Event::name));
         Workload name = new Workload(workload.kind(), workload.name());
         return new Rollout(
                 workload,
                 revisions,
                 pods.stream()
-                        .flatMap(json -> ApiPod.of(json, events, now).stream())
+                        .flatMap(json -> ApiPod.of(
+                                json,
+                                new Events(byPod.getOrDefault(Api.name(json), List.of()), events.isReadable()),
+                                now)
+                                .stream())
                         .filter(pod -> workload.owns(pod.json())
                                 || pod.parsed().workload().equals(name))
                         .toList());

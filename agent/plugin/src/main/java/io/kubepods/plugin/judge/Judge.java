@@ -2,6 +2,7 @@ package io.kubepods.plugin.judge;
 
 import io.kubepods.diagnosis.Bug;
 import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Step;
 import io.kubepods.plugin.check.AgentView;
@@ -16,6 +17,7 @@ import io.kubepods.plugin.check.workload.Rollout;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
 import io.kubepods.plugin.command.DeployedFix;
 import io.kubepods.plugin.command.FixCommands;
+import io.kubepods.plugin.fetch.ClusterPod;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.objects.ApiPod;
@@ -24,7 +26,9 @@ import io.kubepods.plugin.objects.Events;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -40,6 +44,11 @@ public final class Judge {
     /** Each pod on its own, before it is compared with its workload. */
     private final List<Verdict> alone;
 
+    private final Map<ObjectRef, List<Verdict>> aloneByPod;
+
+    /** The healthy pods of DaemonSets, by node. Each is the successor of its DaemonSet's earlier pods on that node. */
+    private final Map<String, List<ClusterPod>> healthyDaemons;
+
     private Judge(Snapshot snapshot) {
         this.snapshot = snapshot;
         surroundings = snapshot.api().surroundings();
@@ -47,6 +56,15 @@ public final class Judge {
         alone = PodInputs.all(snapshot).stream()
                 .map(pod -> ofPod(pod).map("its start", problem -> warmUp.settle(problem, pod)))
                 .toList();
+        aloneByPod = alone.stream().collect(Collectors.groupingBy(Verdict::subject));
+        healthyDaemons = alone.stream()
+                .filter(each -> each.diagnosis().problems().isEmpty())
+                .flatMap(each -> Stream.ofNullable(each.pod().listed()))
+                .map(ListedPod::pod)
+                .filter(pod -> pod.workload().kind().equals("DaemonSet")
+                        && pod.status().equals("Running")
+                        && !pod.spec().terminating())
+                .collect(Collectors.groupingBy(ClusterPod::node));
     }
 
     public static Verdicts judge(Snapshot snapshot) {
@@ -136,9 +154,8 @@ public final class Judge {
 
     /** Only the status is known of a pod that the user has not asked about. */
     private List<Problem> problemsOf(ApiPod pod) {
-        return alone.stream()
-                .filter(each ->
-                        each.subject().equals(pod.ref()) && each.pod().node().equals(pod.node()))
+        return aloneByPod.getOrDefault(pod.ref(), List.of()).stream()
+                .filter(each -> each.pod().node().equals(pod.node()))
                 .findFirst()
                 .map(Verdict::diagnosis)
                 .orElseGet(() -> new PodDiagnosis(
@@ -155,7 +172,9 @@ public final class Judge {
                 : !listed.pod().spec().terminating()) {
             return problem;
         }
-        if (alone.stream().anyMatch(other -> isHealthySuccessor(other, pod))) {
+        if (healthyDaemons.getOrDefault(pod.node(), List.of()).stream()
+                .anyMatch(other ->
+                        isNamedAfter(pod, other.namespace(), other.workload().name()))) {
             return ReplacedPods.settleBySuccessor(problem);
         }
         for (Snapshot.NamedWorkload workload : snapshot.api().workloads()) {
@@ -167,19 +186,6 @@ public final class Judge {
             }
         }
         return problem;
-    }
-
-    /** A DaemonSet has one pod on each node. */
-    private static boolean isHealthySuccessor(Verdict other, PodInputs pod) {
-        ListedPod listed = other.pod().listed();
-        return listed != null
-                && listed.pod().node().equals(pod.node())
-                && listed.pod().workload().kind().equals("DaemonSet")
-                && isNamedAfter(
-                        pod, listed.pod().namespace(), listed.pod().workload().name())
-                && listed.pod().status().equals("Running")
-                && !listed.pod().spec().terminating()
-                && other.diagnosis().problems().isEmpty();
     }
 
     private static boolean isNamedAfter(PodInputs pod, String namespace, String owner) {

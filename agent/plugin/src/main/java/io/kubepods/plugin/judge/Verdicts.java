@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.ObjectRef;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -17,12 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Verdicts(List<Verdict> workloads, List<Verdict> pods, RolloutVerdict.@Nullable Summary rollout) {
     /** Includes the notes. */
-    public List<Problem> of(ObjectRef subject) {
-        return (subject.isPod() ? pods : workloads)
-                .stream()
-                        .filter(each -> each.subject().equals(subject))
-                        .flatMap(Verdict::all)
-                        .toList();
+    public Map<ObjectRef, List<Problem>> bySubject() {
+        return Stream.concat(workloads.stream(), pods.stream())
+                .collect(Collectors.groupingBy(
+                        Verdict::subject, Collectors.flatMapping(Verdict::all, Collectors.toList())));
     }
 
     /** The subjects for which a check has failed because of a bug. */

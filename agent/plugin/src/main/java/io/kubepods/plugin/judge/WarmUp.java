@@ -12,14 +12,26 @@ import io.kubepods.plugin.objects.Events;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A readiness probe sets no deadline for a start. The ready pods of the same workload show how long one takes. */
-record WarmUp(Snapshot snapshot) {
+final class WarmUp {
     /** A pod that became ready later than this had probably been ready before. */
     private static final Duration LONGEST = Duration.ofMinutes(20);
 
     private static final int MAX_REPLICAS = 20;
+
+    private record Container(String namespace, Workload workload, String name) {}
+
+    private final Snapshot snapshot;
+    private final Map<Container, Optional<Duration>> usualStarts = new HashMap<>();
+
+    WarmUp(Snapshot snapshot) {
+        this.snapshot = snapshot;
+    }
 
     /** Turns "not ready" into a note, until the pod has taken half as long again as the others. */
     Problem settle(Problem problem, PodInputs inputs) {
@@ -32,11 +44,10 @@ record WarmUp(Snapshot snapshot) {
             return problem;
         }
         Instant startedAt = pod.runningSince(container);
-        return replicas(pod)
-                .filter(ApiPod::isReady)
-                .map(other -> Duration.between(other.runningSince(container), other.readySince()))
-                .filter(start -> start.compareTo(LONGEST) <= 0)
-                .max(Comparator.naturalOrder())
+        return usualStarts
+                .computeIfAbsent(
+                        new Container(pod.parsed().namespace(), pod.parsed().workload(), container),
+                        unused -> usualStart(pod, container))
                 .filter(usual -> !pod.isOlder(startedAt, usual.plus(usual.dividedBy(2))))
                 .map(usual -> Startup.STARTING
                         .note("starting for " + pod.since(startedAt) + ", not ready yet")
@@ -44,6 +55,14 @@ record WarmUp(Snapshot snapshot) {
                         .evidence("Another pod of its workload took " + HumanUnits.duration(usual) + " to get ready.")
                         .build())
                 .orElse(problem);
+    }
+
+    private Optional<Duration> usualStart(ApiPod pod, String container) {
+        return replicas(pod)
+                .filter(ApiPod::isReady)
+                .map(other -> Duration.between(other.runningSince(container), other.readySince()))
+                .filter(start -> start.compareTo(LONGEST) <= 0)
+                .max(Comparator.naturalOrder());
     }
 
     private static boolean isFirstStart(ApiPod pod, String container) {

@@ -1,5 +1,6 @@
 package io.kubepods.plugin.judge;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.diagnosis.Diagnosis;
@@ -47,7 +48,9 @@ class JudgeTest {
         assertEquals(Set.of("shop/odd"), verdicts.failed());
         assertEquals(
                 "workload_idle",
-                verdicts.of(new ObjectRef("Deployment", "shop", "idle")).get(0).id());
+                requireNonNull(verdicts.bySubject().get(new ObjectRef("Deployment", "shop", "idle")))
+                        .get(0)
+                        .id());
     }
 
     @Test

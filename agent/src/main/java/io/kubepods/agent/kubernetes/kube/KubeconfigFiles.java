@@ -1,6 +1,5 @@
 package io.kubepods.agent.kubernetes.kube;
 
-import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -82,7 +81,7 @@ public final class KubeconfigFiles {
         for (Path path : paths) {
             try {
                 JsonNode yaml = Yaml.read(TextFile.read(path));
-                if (!yaml.isNull()) {
+                if (!yaml.isNull() && !yaml.isMissingNode()) {
                     files.put(path, yaml);
                 }
             } catch (IOException e) {
@@ -110,20 +109,6 @@ public final class KubeconfigFiles {
                 "Cannot use the " + source + (flag.isEmpty() ? "" : " of " + flag) + ": " + problem + ".", cause);
     }
 
-    void refuseFileAndData(Entry entry, String name) throws IOException {
-        if (entry.has(name) && entry.has(name + "-data")) {
-            throw invalid("it has both " + name + " and " + name + "-data. Remove one of them", null);
-        }
-    }
-
-    public List<String> contexts() {
-        return files.values().stream()
-                .flatMap(file -> objects(file, "contexts"))
-                .map(each -> text(each, "name"))
-                .distinct()
-                .toList();
-    }
-
     /** Returns "" if no file names one. */
     String currentContext() {
         return files.values().stream()
@@ -133,20 +118,15 @@ public final class KubeconfigFiles {
                 .orElse("");
     }
 
-    /** @param isStrict true to refuse a file that has this name twice, as kubectl does */
-    Optional<Entry> find(String kind, String name, boolean isStrict) throws IOException {
+    Optional<Entry> find(String kind, String name) {
         for (Map.Entry<Path, JsonNode> file : files.entrySet()) {
-            List<JsonNode> found = objects(file.getValue(), kind + "s")
-                    .filter(each -> text(each, "name").equals(name))
-                    .toList();
-            if (isStrict && found.size() > 1) {
-                throw invalid(List.of(file.getKey()), "it has the " + kind + " " + name + " twice", null);
-            }
-            if (!found.isEmpty()) {
-                ObjectNode settings = found.get(0).path(kind) instanceof ObjectNode object
-                        ? object
-                        : Entry.empty().settings();
-                return Optional.of(new Entry(file.getKey(), settings));
+            JsonNode found = KubernetesJson.find(file.getValue(), kind + "s", "name", name);
+            if (found.isObject()) {
+                return Optional.of(new Entry(
+                        file.getKey(),
+                        found.path(kind) instanceof ObjectNode settings
+                                ? settings
+                                : Entry.empty().settings()));
             }
         }
         return Optional.empty();

@@ -46,13 +46,6 @@ final class KubeconfigUser {
 
     Credentials credentials(String contextName, ClusterInfo cluster, Kuberc kuberc) throws IOException {
         boolean hasToken = user.has("token") || user.has("tokenFile");
-        if (isForPerson) {
-            if (hasToken && (user.has("username") || user.has("password"))) {
-                throw invalid("the user " + name + " has both a token and a password. Remove one of them");
-            }
-            files.refuseFileAndData(user, "client-certificate");
-            files.refuseFileAndData(user, "client-key");
-        }
         JsonNode provider = user.settings().path("auth-provider");
         if (isForPerson && !hasToken && provider.path("config").has("refresh-token")) {
             return new OidcLogin(login(), files.paths(), contextName, name, flags);
@@ -139,7 +132,7 @@ final class KubeconfigUser {
         }
         Path program = program(exec);
         kuberc.check(program, flags.environment());
-        boolean needsCluster = exec.path("provideClusterInfo").asBoolean(false);
+        boolean needsCluster = Yaml.isTrue(text(exec, "provideClusterInfo"));
         return new ExecPlugin(exec, program.toString(), needsCluster ? cluster.read() : null, isForPerson);
     }
 

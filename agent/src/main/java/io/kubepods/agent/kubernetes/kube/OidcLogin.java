@@ -70,7 +70,7 @@ final class OidcLogin implements Credentials {
                 .start()
                 .waitFor();
         return new KubeconfigFiles(paths, "")
-                .find("user", user, false)
+                .find("user", user)
                 .map(KubeconfigUser::storedToken)
                 .filter(token -> !token.isEmpty())
                 .orElseThrow(() -> new IOException("kubectl has stored none"));

@@ -1,19 +1,10 @@
 package io.kubepods.agent.server.access;
 
+import io.kubepods.model.kubelet.DurationText;
 import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A token bucket: allows a burst of requests, and then one in each interval. Used by the server's loop. */
 final class RateLimit {
-    private static final Map<String, TimeUnit> UNITS = Map.of(
-            "", TimeUnit.NANOSECONDS,
-            "ms", TimeUnit.MILLISECONDS,
-            "s", TimeUnit.SECONDS,
-            "m", TimeUnit.MINUTES,
-            "h", TimeUnit.HOURS);
 
     private final double interval;
     private final double burst;
@@ -23,20 +14,19 @@ final class RateLimit {
     /** @param config the section {@code rate_limit}; without an interval, there is no limit */
     RateLimit(ConfigNode config) throws IOException {
         config.only("burst interval");
-        interval = number(config.get("interval"), "ms|s|m|h");
-        burst = number(config.get("burst"), "");
-        tokens = burst;
-    }
-
-    /** Returns durations in nanoseconds. */
-    private static double number(ConfigNode place, String units) throws IOException {
-        Matcher value = Pattern.compile("(\\d{1,9})(" + units + "|)").matcher(place.isEmpty() ? "0" : place.value());
-        TimeUnit unit = value.matches() ? UNITS.get(value.group(2)) : null;
-        if (unit == null) {
-            throw place.wrong("expected a whole number" + (units.isEmpty() ? "" : " and its unit, " + units)
-                    + ", but found " + place.value());
+        ConfigNode every = config.get("interval");
+        ConfigNode most = config.get("burst");
+        interval = every.value().matches("\\d{0,18}")
+                ? Long.parseLong("0" + every.value()) // Go reads a plain number as nanoseconds
+                : 1e9
+                        * DurationText.seconds(every.text())
+                                .orElseThrow(
+                                        () -> every.wrong("expected a duration such as 1s, but found " + every.text()));
+        if (!most.value().matches("\\d{0,9}")) {
+            throw most.wrong("expected a whole number, but found " + most.text());
         }
-        return unit.toNanos(Long.parseLong(value.group(1)));
+        burst = Long.parseLong("0" + most.text());
+        tokens = burst;
     }
 
     /** Takes a token, if there is one. */

@@ -52,7 +52,7 @@ record WebConfig(
             throws IOException {
         String text;
         try {
-            text = files.read(file);
+            text = files.read(file, /* isPem= */ false);
         } catch (IOException e) {
             throw new IOException("Cannot use the web config file of --web.config.file: " + e.getMessage() + ".", e);
         }

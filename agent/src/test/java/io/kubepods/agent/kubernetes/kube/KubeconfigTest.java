@@ -51,9 +51,10 @@ class KubeconfigTest {
         assertInvalid("is empty", write("# nothing\n"));
         assertInvalid(
                 "it is not UTF-8 text",
-                Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe, 0}));
+                Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xff, 0}));
         assertInvalid("Cannot use the kubeconfig", write("contexts: 1\n"));
-        assertInvalid("it is nested too deeply", write("contexts: " + "[".repeat(100_000) + "\n"));
+        assertInvalid("Document nesting depth", write("contexts: " + "[".repeat(100_000) + "\n"));
+        assertInvalid("it is larger than 8 MiB. Check that it is the right file.", write("#".repeat((8 << 20) + 1)));
     }
 
     @Test

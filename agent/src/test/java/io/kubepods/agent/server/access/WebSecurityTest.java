@@ -1,5 +1,7 @@
 package io.kubepods.agent.server.access;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -134,18 +136,46 @@ class WebSecurityTest {
         assertNotNull(open(TLS + "  prefer_server_cipher_suites: " + value).tls());
     }
 
-    /** Files as PowerShell and old editors save them. */
+    /** Files as PowerShell and old editors save them. openssl writes names in any encoding above a certificate. */
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "ISO-8859-1"})
+    @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE"})
     void readsEncodings(String encoding) throws Exception {
-        String mark = encoding.startsWith("UTF") && !encoding.equals("UTF-16") ? "\ufeff" : "";
         Path certificate = directory.resolve("server.crt");
         String named =
                 "subject=O = M\u00fcller\r\n" + Files.readString(certificate).replace("\n", "\r\n");
-        Files.write(certificate, (mark + named).getBytes(Charset.forName(encoding)));
-        Files.write(file, (mark + "# M\u00fcller\r\n" + TLS.replace("\n", "\r\n")).getBytes(Charset.forName(encoding)));
+        Files.writeString(certificate, named, ISO_8859_1);
+        Files.writeString(file, "\ufeff# M\u00fcller\r\n" + TLS.replace("\n", "\r\n"), Charset.forName(encoding));
 
         assertNotNull(new WebSecurity(null, file, Runnable::run, () -> nanos).tls());
+    }
+
+    @Test
+    void namesAnEncodingThatItCannotRead() throws Exception {
+        Path certificate = directory.resolve("server.crt");
+        Files.writeString(certificate, Files.readString(certificate), UTF_16);
+        String message =
+                String.valueOf(assertThrows(IOException.class, () -> open(TLS)).getMessage());
+        assertTrue(
+                message.endsWith(
+                        "it has no certificate, which is ASCII text that begins with -----BEGIN CERTIFICATE-----."),
+                message);
+
+        Files.writeString(file, "# M\u00fcller", ISO_8859_1);
+        IOException e = assertThrows(IOException.class, () -> new WebSecurity(null, file, Runnable::run, () -> nanos));
+        assertTrue(String.valueOf(e.getMessage()).endsWith("it is not UTF-8 text."), e::getMessage);
+    }
+
+    @Test
+    void keepsItsConfigIfTheFileBecomesTooLarge() throws Exception {
+        WebSecurity read = open(TLS);
+        SslContext first = read.tls();
+        try (CapturedLog log = new CapturedLog(WebSecurity.class)) {
+            Files.writeString(file, TLS + "#".repeat(8 << 20));
+            oneSecondLater(read);
+
+            assertSame(first, read.tls());
+            assertTrue(log.lines().get(0).contains("it is larger than 8 MiB"), log.lines()::toString);
+        }
     }
 
     static Stream<Arguments> complaints() {
@@ -171,8 +201,8 @@ class WebSecurityTest {
                 arguments(
                         "rate_limit:\n  burst: 1s", "line 2, rate_limit.burst: expected a whole number, but found 1s"),
                 arguments(
-                        "rate_limit:\n  interval: 1.5s",
-                        "line 2, rate_limit.interval: expected a whole number and its unit, ms|s|m|h, but found 1.5s"),
+                        "rate_limit:\n  interval: 1 s",
+                        "line 2, rate_limit.interval: expected a duration such as 1s, but found 1 s"),
                 arguments("tls_server_config: yes", "line 1, tls_server_config: expected keys with values"),
                 arguments(
                         "tls_server_config:\n  key_file: server.key",
@@ -188,10 +218,10 @@ class WebSecurityTest {
                         "line 3, tls_server_config.key_file: cannot use the private key: it is damaged or belongs to another certificate"),
                 arguments(
                         "tls_server_config:\n  cert_file: server.crt\n  key_file: server.crt",
-                        "line 3, tls_server_config.key_file: it has no private key, which begins with -----BEGIN … PRIVATE KEY-----"),
+                        "line 3, tls_server_config.key_file: it has no private key, which is ASCII text that begins with -----BEGIN … PRIVATE KEY-----"),
                 arguments(
                         "tls_server_config:\n  cert_file: server.key\n  key_file: server.key",
-                        "line 2, tls_server_config.cert_file: it has no certificate, which begins with -----BEGIN CERTIFICATE-----"),
+                        "line 2, tls_server_config.cert_file: it has no certificate, which is ASCII text that begins with -----BEGIN CERTIFICATE-----"),
                 arguments(
                         "tls_server_config:\n  cert: x\n  cert_file: server.crt\n  key_file: server.key",
                         "line 3, tls_server_config.cert_file: remove either this or cert"),

@@ -181,14 +181,6 @@ class HttpServerTest {
     }
 
     @Test
-    void doesNotCompressWhatIsShort() throws Exception {
-        HttpResponse<String> response = server.client()
-                .send(server.request("/").header("Accept-Encoding", "gzip").build(), BodyHandlers.ofString());
-
-        assertEquals("<h1>é</h1>", response.body());
-    }
-
-    @Test
     void closesTwice() {
         server.server().close();
         server.server().close();

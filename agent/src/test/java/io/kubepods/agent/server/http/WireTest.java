@@ -103,7 +103,7 @@ class WireTest {
             assertEquals(100_000, wire.read().body().length());
             assertEquals(404, wire.read().status());
             assertEquals("2", wire.readHead().headers().get("Content-Length"));
-            assertEquals("b\n", wire.read().body());
+            assertEquals("gzip", wire.read().headers().get("Content-Encoding"));
             assertEquals(10_000, wire.read().body().length());
             assertEquals(413, wire.read().status());
             wire.assertEnds();

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.Step;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,7 +24,8 @@ public record OldPods(Rollout rollout, ApiPod pod) {
         }
         String refusal = text(Api.condition(pod.json(), "PodScheduled", "False"), "message");
         if (!ONE_FOR_EACH_NODE.matcher(refusal).find()
-                || others().filter(this::hasSameDemands).count() < rollout.wantedPods()) {
+                || others().size() < rollout.wantedPods()
+                || !others().stream().limit(1).allMatch(this::hasSameDemands)) {
             return problem;
         }
         return problem.toBuilder()
@@ -38,7 +40,11 @@ public record OldPods(Rollout rollout, ApiPod pod) {
 
     /** ReadWriteOnce lets two pods of one node use a volume. */
     public Problem addToCrash(Problem problem) {
-        return others().filter(old -> rollout.wantedPods() == 1 && !Collections.disjoint(old.claims(), pod.claims()))
+        if (rollout.wantedPods() != 1) {
+            return problem;
+        }
+        return others().stream()
+                .filter(old -> !Collections.disjoint(old.claims(), pod.claims()))
                 .findFirst()
                 .map(old -> problem.toBuilder()
                         .evidence("The old pod " + old.parsed().name()
@@ -54,7 +60,7 @@ public record OldPods(Rollout rollout, ApiPod pod) {
                         field -> old.spec().findValues(field).equals(pod.spec().findValues(field)));
     }
 
-    private Stream<ApiPod> others() {
-        return rollout.isNewInDeployment(pod) ? rollout.oldPods().stream().filter(ApiPod::isReady) : Stream.empty();
+    private List<ApiPod> others() {
+        return rollout.isNewInDeployment(pod) ? rollout.readyOldPods() : List.of();
     }
 }

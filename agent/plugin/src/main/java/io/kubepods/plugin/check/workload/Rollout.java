@@ -9,22 +9,54 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/**
- * A Deployment, StatefulSet or DaemonSet with its history.
- *
- * @param revisions the newest first
- * @param pods all of them, also if the user has asked about one
- */
-public record Rollout(Controller workload, List<Revision> revisions, List<ApiPod> pods) {
+/** A Deployment, StatefulSet or DaemonSet with its history. It sorts its pods once, because the checks ask again for each pod. */
+public final class Rollout {
     public static final Set<String> KINDS = Set.of("Deployment", "StatefulSet", "DaemonSet");
 
-    /** Is empty until the controller has seen the last change. With Recreate, the new revision exists only after the old pods are gone. */
-    public Optional<Revision> current() {
+    private final Controller workload;
+    private final List<Revision> revisions;
+    private final List<ApiPod> pods;
+    private final List<ApiPod> activePods;
+    private final Optional<Revision> current;
+    private final List<ApiPod> oldPods;
+    private final List<ApiPod> readyOldPods;
+
+    /**
+     * @param revisions the newest first
+     * @param pods all of them, also if the user has asked about one
+     */
+    public Rollout(Controller workload, List<Revision> revisions, List<ApiPod> pods) {
+        this.workload = workload;
+        this.revisions = revisions;
+        this.pods = pods;
+        activePods =
+                pods.stream().filter(pod -> !pod.isDeleted() && !pod.hasEnded()).toList();
         JsonNode json = workload.json();
         boolean isSeen = json.at("/status/observedGeneration").asLong(0)
                 >= json.at("/metadata/generation").asLong(0);
         boolean recreates = text(json.at("/spec/strategy"), "type").equals("Recreate");
-        return revisions.stream().findFirst().filter(newest -> isSeen && (!recreates || hasTemplateOf(newest)));
+        current = revisions.stream().findFirst().filter(newest -> isSeen && (!recreates || hasTemplateOf(newest)));
+        oldPods = current.stream()
+                .flatMap(newest -> activePods.stream().filter(pod -> !newest.includes(pod)))
+                .toList();
+        readyOldPods = oldPods.stream().filter(ApiPod::isReady).toList();
+    }
+
+    public Controller workload() {
+        return workload;
+    }
+
+    public List<Revision> revisions() {
+        return revisions;
+    }
+
+    public List<ApiPod> pods() {
+        return pods;
+    }
+
+    /** Is empty until the controller has seen the last change. With Recreate, the new revision exists only after the old pods are gone. */
+    public Optional<Revision> current() {
+        return current;
     }
 
     public boolean hasTemplateOf(Revision revision) {
@@ -34,17 +66,19 @@ public record Rollout(Controller workload, List<Revision> revisions, List<ApiPod
 
     /** Leaves out pods that were deleted or have ended. */
     List<ApiPod> activePods() {
-        return pods.stream().filter(pod -> !pod.isDeleted() && !pod.hasEnded()).toList();
+        return activePods;
     }
 
     public List<ApiPod> podsOf(Revision revision) {
-        return activePods().stream().filter(revision::includes).toList();
+        return activePods.stream().filter(revision::includes).toList();
     }
 
     public List<ApiPod> oldPods() {
-        return current().stream()
-                .flatMap(current -> activePods().stream().filter(pod -> !current.includes(pod)))
-                .toList();
+        return oldPods;
+    }
+
+    List<ApiPod> readyOldPods() {
+        return readyOldPods;
     }
 
     boolean isNewInDeployment(ApiPod pod) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,12 @@ public final class RolloutVerdict {
     /** The worst problem of each pod that fails, by the pod's name. */
     private final Map<String, Problem> failures = new HashMap<>();
 
+    /** The failing pods of the current revision, by name. */
+    private final Map<String, ApiPod> failingNow = new LinkedHashMap<>();
+
+    private final Optional<Revision> lastHealthy;
+    private final Optional<Revision> baseline;
+
     /**
      * The field {@code rollout} of the JSON.
      *
@@ -64,6 +71,10 @@ public final class RolloutVerdict {
                     .findFirst()
                     .ifPresent(worst -> failures.put(pod.parsed().name(), worst));
         }
+        failingPods(current).forEach(pod -> failingNow.put(pod.parsed().name(), pod));
+        lastHealthy = older().filter(each -> healthyPods(each) > 0 && !isFailing(each))
+                .findFirst();
+        baseline = findBaseline();
     }
 
     /** Is empty unless the newest revision fails, and there is an older one to compare it with. */
@@ -71,8 +82,7 @@ public final class RolloutVerdict {
         return rollout.current()
                 .map(current -> new RolloutVerdict(rollout, current, problems, now))
                 .filter(verdict -> verdict.isFailing(verdict.current))
-                .filter(verdict ->
-                        verdict.failsEverywhere() || verdict.baseline().isPresent());
+                .filter(verdict -> verdict.failsEverywhere() || verdict.baseline.isPresent());
     }
 
     /** A pod in a crash loop can be ready for a moment. An earlier pod of its name may have had another revision. */
@@ -125,25 +135,20 @@ public final class RolloutVerdict {
         return rollout.revisions().stream().skip(1);
     }
 
-    private Optional<Revision> lastHealthy() {
-        return older().filter(each -> healthyPods(each) > 0 && !isFailing(each)).findFirst();
-    }
-
     private boolean failsEverywhere() {
-        return lastHealthy().isEmpty() && older().anyMatch(this::isFailing);
+        return lastHealthy.isEmpty() && older().anyMatch(this::isFailing);
     }
 
     /**
      * Without a readiness probe, or with the strategy Recreate, a bad rollout replaces all old pods.
      * The previous revision is then the baseline, until the rollout is no longer {@link #RECENT} or a new pod has worked for {@link #LONG_RUN}.
      */
-    private Optional<Revision> baseline() {
+    private Optional<Revision> findBaseline() {
         boolean mayBeCause = !failsEverywhere()
                 && current.created().plus(RECENT).isAfter(now)
                 && rollout.podsOf(current).stream().noneMatch(RolloutVerdict::hasRunLong);
-        return lastHealthy()
-                .or(() -> older().findFirst()
-                        .filter(each -> mayBeCause && rollout.podsOf(each).isEmpty()));
+        return lastHealthy.or(() -> older().findFirst()
+                .filter(each -> mayBeCause && rollout.podsOf(each).isEmpty()));
     }
 
     private static boolean hasRunLong(ApiPod pod) {
@@ -158,11 +163,11 @@ public final class RolloutVerdict {
 
     public Summary summary() {
         return new Summary(
-                current.number(), lastHealthy().map(Revision::number).orElse(null), rollout + ": " + sentence());
+                current.number(), lastHealthy.map(Revision::number).orElse(null), rollout + ": " + sentence());
     }
 
     private String sentence() {
-        Revision baseline = baseline().orElse(null);
+        Revision baseline = this.baseline.orElse(null);
         if (baseline == null) {
             List<String> numbers = rollout.revisions().stream()
                     .filter(this::isFailing)
@@ -172,7 +177,7 @@ public final class RolloutVerdict {
                     + "), so the last rollout is not the "
                     + (failures.values().stream().map(Problem::id).distinct().count() == 1 ? "cause" : "only cause");
         }
-        if (lastHealthy().isEmpty()) {
+        if (lastHealthy.isEmpty()) {
             return current + " is failing. It was created " + ago(current.created(), now) + ", and " + baseline
                     + " has no pods left";
         }
@@ -182,11 +187,8 @@ public final class RolloutVerdict {
 
     /** Returns the problem unchanged, unless it is the worst one of a pod of the failing revision. */
     public Problem addTo(Problem problem, String pod) {
-        Revision baseline = baseline().orElse(null);
-        if (baseline == null
-                || !problem.equals(failures.get(pod))
-                || failingPods(current).stream()
-                        .noneMatch(each -> each.parsed().name().equals(pod))) {
+        Revision baseline = this.baseline.orElse(null);
+        if (baseline == null || !problem.equals(failures.get(pod)) || !failingNow.containsKey(pod)) {
             return problem;
         }
         List<String> changes = TemplateChanges.between(baseline.template(), current.template(), problem.container());
@@ -211,7 +213,7 @@ public final class RolloutVerdict {
                                         "requests\\.|limits\\.|^(volume|node|affinity|toleration|topology|runtimeClass)")
                                 .asPredicate());
         // The last revision may have had an even lower limit.
-        boolean hasSaferFix = lastHealthy().isEmpty()
+        boolean hasSaferFix = lastHealthy.isEmpty()
                 && (problem.resource() != null
                         || problem.id().equals(Killed.ID)
                         || problem.cause().is(Cause.Kind.HEAP_EXHAUSTED)
@@ -225,12 +227,11 @@ public final class RolloutVerdict {
 
     /** A rollback reuses the object of the old revision. A second one would return to what the first has left. */
     private boolean wasAbandoned(Revision baseline) {
-        return lastHealthy().isEmpty() && current.created().isBefore(baseline.created());
+        return lastHealthy.isEmpty() && current.created().isBefore(baseline.created());
     }
 
     private void addUndo(Problem.Builder problem, Revision baseline) {
-        Step.Undo undo = new Step.Undo(
-                rollout.workload().ref(), baseline.number(), lastHealthy().isPresent());
+        Step.Undo undo = new Step.Undo(rollout.workload().ref(), baseline.number(), lastHealthy.isPresent());
         Optional<Deployer> deployer = rollout.workload().deployer();
         Step back = deployer.map(each -> DeployedFix.revert(undo, each)).orElse(undo);
         deployer.flatMap(DeployedFix::history).ifPresent(problem::lookup);
@@ -242,7 +243,7 @@ public final class RolloutVerdict {
         if (rollout.workload().keepsUnreadyPods()) {
             deployer.ifPresent(each ->
                     problem.then("After going back, delete the pod, because its controller does not replace it:"));
-            failingPods(current).forEach(pod -> problem.then(new Step.Delete("", pod.ref())));
+            failingNow.values().forEach(pod -> problem.then(new Step.Delete("", pod.ref())));
         }
     }
 }

@@ -5,10 +5,11 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import io.kubepods.diagnosis.Cause;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Step;
-import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Event;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,22 +26,24 @@ record VolumeDeadlock(Rollout rollout, String holder) {
         boolean isWaiting = rollout.isNewInDeployment(pod)
                 && text(pod.status(), "phase").equals("Pending")
                 && pod.isOlder(pod.created(), SCALE_DOWN);
+        // The words are those of the scheduler's plugin VolumeRestrictions, and of the attach controller's
+        // reportMultiAttachError (1.34).
+        boolean isRefused = pod.refusal().contains("ReadWriteOncePod");
+        List<Event> attachErrors = pod.events()
+                .withReason("FailedAttachVolume")
+                .where(event -> event.message().contains("Multi-Attach"))
+                .all();
+        if (!isWaiting || (!isRefused && attachErrors.isEmpty())) {
+            return Optional.empty();
+        }
         return rollout.oldPods().stream()
-                .filter(old -> isWaiting
-                        && !old.node().isEmpty()
-                        && !Collections.disjoint(old.claims(), pod.claims())
-                        && waitsFor(pod, old))
+                .filter(old -> !old.node().isEmpty() && !Collections.disjoint(old.claims(), pod.claims()))
+                .filter(old -> isRefused
+                        || attachErrors.stream()
+                                .anyMatch(event ->
+                                        event.message().contains(old.parsed().name())))
                 .findFirst()
                 .map(old -> new VolumeDeadlock(rollout, old.parsed().name()));
-    }
-
-    /** The words are those of the scheduler's plugin VolumeRestrictions, and of the attach controller's reportMultiAttachError (1.34). */
-    private static boolean waitsFor(ApiPod pod, ApiPod old) {
-        return text(Api.condition(pod.json(), "PodScheduled", "False"), "message")
-                        .contains("ReadWriteOncePod")
-                || pod.events().withReason("FailedAttachVolume").all().stream()
-                        .anyMatch(event -> event.message().contains("Multi-Attach")
-                                && event.message().contains(old.parsed().name()));
     }
 
     Problem addTo(Problem problem) {
