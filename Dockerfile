@@ -1,4 +1,5 @@
 # README.md says how to build it with Docker. deploy/checks/image builds and runs it without Docker and a registry.
+# If you repack or squash the image, keep its file times. Otherwise the JVM ignores its AOT cache, and the first scrape takes seconds.
 
 # Java's bytes are the same for every architecture; the runtime and its cache are not.
 FROM --platform=$BUILDPLATFORM docker.io/library/eclipse-temurin:25-jdk AS build

@@ -14,9 +14,10 @@ groups:
       description: >-
         A CPU limit stops it in {{ $value | humanizePercentage }} of its periods.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottleratiohigh
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottleratiohigh
 
   # The range is longer than Alertmanager's default group_interval of 5m. Otherwise the alert could end before it is sent.
+  # On VictoriaMetrics, it can fire again for an old kill after an agent was down for eight minutes.
   - alert: KubepodsOomKill
     expr: increase(kubepods_ooms_total[6m]) > 0
     labels: {severity: warning}
@@ -27,4 +28,4 @@ groups:
       description: >-
         The cause is {{ $labels.cause }}. Run: kubectl kubepods
         {{ with $labels.namespace }}explain {{ $labels.pod }} -n {{ . }}{{ else }}incidents -A{{ end }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomkill
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomkill

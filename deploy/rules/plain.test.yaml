@@ -16,7 +16,7 @@ tests:
       exp_annotations:
         summary: Container api of shop/api-0 is often throttled.
         description: 'A CPU limit stops it in 80% of its periods. Run: kubectl kubepods explain api-0 -n shop'
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottleratiohigh
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottleratiohigh
 
 - name: one minute in ten has no scrape
   interval: 1m
@@ -55,7 +55,7 @@ tests:
       exp_annotations:
         summary: A process was OOM-killed in container api of shop/api-0.
         description: 'The cause is container_limit. Run: kubectl kubepods explain api-0 -n shop'
-        runbook_url: &runbook https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomkill
+        runbook_url: &runbook https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomkill
   - {eval_time: 8m, alertname: KubepodsOomKill}
   - {eval_time: 20m, alertname: KubepodsOomKill, exp_alerts: *killed}
   - {eval_time: 31m, alertname: KubepodsOomKill}

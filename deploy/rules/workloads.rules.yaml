@@ -1,4 +1,4 @@
-# Alerts for any store that speaks PromQL, one for each workload and container. README.md describes each.
+# Alerts for any store that speaks PromQL, one for each workload and container. docs/runbooks.md describes each.
 # The agent decides when a problem deserves a message, and exports kubepods_alert for that long. Read a query from the inside:
 #
 #   last_over_time  keeps a warning for 30 minutes, which bridges the gaps between replicas. The agent sets muted_by if no message is needed, as for a throttled Job.
@@ -44,7 +44,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}{{ if eq $labels.cause "failed_resize" }} Replace the pod. Check first that its template has the new limit too.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
 
   - alert: KubepodsOomLoop
     expr: |
@@ -69,7 +69,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}{{ if eq $labels.cause "failed_resize" }} Replace the pod. Check first that its template has the new limit too.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomloop
 
   - alert: KubepodsPodEvicted
     expr: |
@@ -88,7 +88,7 @@ groups:
         {{- if eq $labels.resource "memory" }}{{- range printf `topk(1, last_over_time(kubepods_alert_evicted_working_set_bytes{cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels "cluster") (index $labels "namespace") (index $labels "workload") (index $labels "container") (index $labels "limit") | query }} Pod {{ .Labels.pod }} requested {{ .Labels.pod_request }}, but used {{ .Value | humanize1024 }}. Raise its requests.memory.{{ end }}{{ end }}
         {{- range printf `topk(1, last_over_time(kubepods_alert{alert="evicted", cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q, cause=%q, resource=%q}[30m]))` (index $labels "cluster") (index $labels "namespace") (index $labels "workload") (index $labels "container") (index $labels "limit") (index $labels "cause") (index $labels "resource") | query }} One of the pods is {{ .Labels.pod }}{{ with .Labels.node }} on node {{ . }}{{ end }}.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
 
   - alert: KubepodsPodDown
     expr: |
@@ -113,7 +113,7 @@ groups:
         {{- else if $labels.request }} Raise {{ $labels.setting }}.{{ end }}
         {{- if match "requests.cpu" (print $labels.setting $labels.also) }} If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodspoddown
 
   - alert: KubepodsRestartsWhileThrottled
     expr: |
@@ -134,7 +134,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsrestartswhilethrottled
 
   - alert: KubepodsThrottledTooLong
     expr: |
@@ -157,7 +157,7 @@ groups:
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottledtoolong
 
   - alert: KubepodsCpuContention
     expr: |
@@ -177,7 +177,7 @@ groups:
         {{- if not $labels.also }} If it has a CPU limit, keep that above the request.{{ end }}
         If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodscpucontention
 
   - alert: KubepodsReclaiming
     expr: |
@@ -198,7 +198,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
 
   - alert: KubepodsMemoryGrows
     expr: |
@@ -220,7 +220,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
 
   - alert: KubepodsMemoryNearLimit
     expr: |
@@ -241,7 +241,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
 
   - alert: KubepodsProblem
     expr: |
@@ -262,7 +262,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
 
   - alert: KubepodsNodeOom
     expr: last_over_time(kubepods_alert{alert="node_oom"}[5m])
@@ -275,7 +275,7 @@ groups:
         {{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}
         Raise the pods' requests.memory to what they use.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodeoom
 
   - alert: KubepodsNodeNearEviction
     expr: last_over_time(kubepods_alert{alert="node_near_eviction"}[5m])
@@ -285,7 +285,7 @@ groups:
       description: >-
         Less than 3 % of the node's memory is left before it does.
         Run: kubectl kubepods top -A --node {{ or $labels.node $labels.instance }} --sort-by eviction
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeneareviction
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodeneareviction
 
   - alert: KubepodsOomInUnknownPod
     expr: last_over_time(kubepods_alert{alert="oom_in_unknown_pod"}[5m])
@@ -295,7 +295,7 @@ groups:
       description: >-
         The pod ended before the agent could read it, or the API server does not know it.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoominunknownpod
 
   - alert: KubepodsAgentImpaired
     expr: last_over_time(kubepods_alert{alert="agent_impaired"}[5m])
@@ -304,7 +304,7 @@ groups:
       summary: 'The agent of {{ or $labels.node $labels.instance }} is impaired ({{ $labels.problem }}).'
       description: >-
         The runbook and the agent's log say what to do.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentimpaired
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsagentimpaired
 
   # A job that finds its targets by annotation has any name, but copies the labels of the Service or the pod.
   - alert: KubepodsAgentDown
@@ -319,7 +319,7 @@ groups:
       summary: 'The agent of {{ or $labels.node $labels.instance }} cannot be scraped.'
       description: >-
         Its node has no other alerts until it is back.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentdown
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsagentdown
 
   # Needs kube-state-metrics. A pod without an address is no target, so it has no series of up.
   - alert: KubepodsAgentMissing
@@ -334,7 +334,7 @@ groups:
       summary: '{{ with $labels.node }}Node {{ . }}{{ else }}A node{{ end }} has no running agent.'
       description: >-
         The agent's pod has no address, or was not created. Read the Events in the namespace {{ $labels.namespace }}.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentmissing
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsagentmissing
 
   # Each agent that knows kubepods_alert has this counter, in every profile.
   - alert: KubepodsAgentWithoutAlerts
@@ -349,7 +349,7 @@ groups:
       summary: '{{ if eq $value 1.0 }}One node gets{{ else }}{{ $value }} nodes get{{ end }} no alerts, because the agent does not serve kubepods_alert.'
       description: >-
         Its image is older than these rules, or it runs with --metrics.disable=problems. Upgrade it to an image with a new tag, or remove that flag.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentwithoutalerts
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsagentwithoutalerts
 
   - alert: KubepodsLabelsOverridden
     expr: group by (cluster, namespace, job) (kubepods_pod_info{exported_namespace!=""} or kubepods_alert{exported_namespace!=""})
@@ -358,7 +358,7 @@ groups:
       summary: 'The alerts about pods are off, because the scrape of the job {{ $labels.job }} replaces their namespace.'
       description: >-
         Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodslabelsoverridden
 
 # Some hosted services allow only 20 rules in a group.
 - name: kubepods-exporter.workloads.neighbours
@@ -384,7 +384,7 @@ groups:
         {{- else }} Add nodes, or run fewer pods.{{ end }}
         {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodecpucontention
 
   - alert: KubepodsNodeMemoryStall
     expr: |
@@ -408,4 +408,4 @@ groups:
         {{- else }} The node is full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
         {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodememorystall

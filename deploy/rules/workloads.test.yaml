@@ -18,12 +18,12 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 1Gi (container_limit). One of the pods is b. Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", to_old_limit: "requests.memory", limit: "1Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", cluster: "eu", label_team: "pay", leak: "true", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 1Gi (container_limit). One of the pods is b. Its memory was still growing. Raise limits.memory to 2048Mi, and requests.memory to 1Gi if the nodes have room. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
   - {alertname: KubepodsOom, eval_time: 31m}
 # Only the newest limit has an alert.
 - interval: 1m
@@ -40,7 +40,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 200Mi (container_limit). One of the pods is b. Raise limits.memory to 400Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
 # The warning ends with the loop.
 - interval: 1m
   input_series:
@@ -56,7 +56,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web keeps running out of memory."
         description: "It was killed at least three times at a memory limit of 96Mi (container_limit). One of the pods is a. Raise limits.memory to 200Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomloop
   - {alertname: KubepodsOom, eval_time: 6m}
 - interval: 1m
   input_series:
@@ -70,7 +70,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for a CPU limit of 200m. Each delay lasts up to about 0.62 s. Raise limits.cpu to 800m. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottledtoolong
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="throttled", setting="spec.resources.limits.cpu", limit="500m", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0 stale'}
@@ -83,7 +83,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for the pod's CPU limit of 500m. It never catches up. Raise spec.resources.limits.cpu to 1000m. The command shows whether more limits must rise. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottledtoolong
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="throttled", setting="limits.cpu", limit="5", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '0 stale'}
@@ -96,7 +96,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for a CPU limit of 5. It never catches up. The node cannot spare more CPU, so add replicas instead of raising the limit. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottledtoolong
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="memory_grows", problem="memory_grows", setting="limits.memory", limit="128Mi", pod="a", namespace="shop", workload_kind="Deployment", workload="web", container="c"}', values: '5400 stale'}
@@ -111,7 +111,7 @@ tests:
       exp_annotations:
         summary: "The memory of container c of Deployment shop/web grows steadily."
         description: "It has not levelled off. At this rate, the memory reaches a limit in 1h 30m 0s. To gain time, raise limits.memory to 256Mi. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#memory_grows
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#memory_grows
 # Replicas that are down are one alert for each fix.
 - interval: 1m
   input_series:
@@ -127,12 +127,12 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
         description: "At least one pod is affected. One of the pods is a. It was throttled. Raise limits.cpu to 1000m. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodspoddown
     - exp_labels: {alert: "pod_down", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
         description: "At least one pod is affected. One of the pods is c. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodspoddown
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert{alert="oom", problem="killed", cause="unknown", namespace="shop", workload_kind="Pod", workload="p", pod="p"}', values: '2 stale'}
@@ -144,7 +144,7 @@ tests:
       exp_annotations:
         summary: "Pod shop/p probably ran out of memory."
         description: "The agent does not know which limit was hit. One of the pods is p. Run: kubectl kubepods explain Pod/p -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
   - {alertname: KubepodsOom, eval_time: 31m}
 - interval: 1m
   input_series:
@@ -158,7 +158,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Service shop/web;`id`."
         description: "Container c waits for a CPU limit of 200m. Each delay lasts up to about 1.2 s. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain webid -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottledtoolong
   - {alertname: KubepodsThrottledTooLong, eval_time: 31m}
 - interval: 1m
   input_series:
@@ -175,12 +175,12 @@ tests:
       exp_annotations:
         summary: "media/encoder makes pods wait for the CPUs of its nodes."
         description: "Other pods wait. media/encoder uses far more CPU than it requests. If its work can wait, set limits.cpu to 2200m, and add the annotation kubepods-exporter/accept: throttled to the pod template. Keep its request, or set a small one if it has none. If it serves clients, read the runbook. Run: kubectl kubepods explain Rollout/encoder -n media"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodecpucontention
     - exp_labels: {alert: "node_cpu_contention", cause: "workload", limit: "10", culprit: "media/encoder", namespace: "media", workload_kind: "Rollout", workload: "encoder", severity: warning}
       exp_annotations:
         summary: "media/encoder makes pods wait for the CPUs of its nodes."
         description: "Other pods wait. media/encoder uses far more CPU than it requests. If its work can wait, set limits.cpu to 5000m, and add the annotation kubepods-exporter/accept: throttled to the pod template. Keep its request, or set a small one if it has none. If it serves clients, read the runbook. Run: kubectl kubepods explain Rollout/encoder -n media"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodecpucontention
   - {alertname: KubepodsNodeCpuContention, eval_time: 31m}
 - interval: 1m
   input_series:
@@ -195,7 +195,7 @@ tests:
       exp_annotations:
         summary: "/system.slice/containerd.service makes pods wait for the CPUs of oak."
         description: "3 pods wait. This part of Kubernetes uses much of the CPU time. Do not limit it, but find out why it is so busy. Run: kubectl kubepods explain node/oak"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodecpucontention
   - alertname: KubepodsPodEvicted
     eval_time: 4m
     exp_alerts:
@@ -203,7 +203,7 @@ tests:
       exp_annotations:
         summary: "A kubelet has evicted a pod of batch work in ci."
         description: "The node was short of memory. shop/db-0 took the most unrequested memory. One of the pods is build-7. Run: kubectl kubepods incidents -n ci --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#evicted
 - interval: 1m
   input_series:
   - {series: 'kubepods_agent_build_info{job="old"}', values: '1x20'}
@@ -236,7 +236,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for a CPU limit of 100m. Each delay lasts up to about 0.3 s. Raise limits.cpu and requests.cpu to 400m. The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottledtoolong
 # The same for memory.
 - interval: 1m
   input_series:
@@ -250,7 +250,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 256Mi (container_limit). One of the pods is a. Raise limits.memory and requests.memory to 512Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
 # The fix is only a runtime's option.
 - interval: 1m
   input_series:
@@ -263,7 +263,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 2Gi (container_limit). One of the pods is a. Set -XX:MaxRAMPercentage=75. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
 # The same for CPU.
 - interval: 1m
   input_series:
@@ -276,7 +276,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for a CPU limit of 600m. Each delay lasts up to about 0.25 s. Set GOMAXPROCS=1. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottledtoolong
 # A wait at the new request gets an alert beside that about the old one.
 - interval: 1m
   input_series:
@@ -292,12 +292,12 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web keeps waiting for the CPUs of its node."
         description: "Other work uses them, and the container's CPU request is 510m. A higher limit alone does not help. Raise requests.cpu to 800m. If it has a CPU limit, keep that above the request. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodscpucontention
     - exp_labels: {alert: "cpu_contention", problem: "cpu_contention", setting: "requests.cpu", request: "200m", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web keeps waiting for the CPUs of its node."
         description: "Other work uses them, and the container's CPU request is 200m. A higher limit alone does not help. Raise requests.cpu to 510m. If it has a CPU limit, keep that above the request. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodscpucontention
 # A container that never runs for long has no value.
 - interval: 1m
   input_series:
@@ -310,7 +310,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
         description: "At least one pod is affected. One of the pods is a. It waited for CPUs that other work used. Raise requests.cpu. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodspoddown
 # An alert without a value is not hidden by that about the old limit.
 - interval: 1m
   input_series:
@@ -325,12 +325,12 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 2Gi (container_limit). One of the pods is a. Raise limits.memory to 4096Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", no_room: "true", limit: "4Gi", namespace: "shop", workload_kind: "Deployment", workload: "web", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 4Gi (container_limit). One of the pods is b. The node is too small for a higher memory limit. Use larger nodes, or let the program use less. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
 # Batch pods without an owner get an alert for each limit, which names a pod.
 - interval: 1m
   input_series:
@@ -346,12 +346,12 @@ tests:
       exp_annotations:
         summary: "Container app of batch work in airflow ran out of memory."
         description: "The kernel killed a process at a memory limit of 1Gi (container_limit). One of the pods is load-7. Raise limits.memory to 2048Mi. Run: kubectl kubepods incidents -n airflow --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
     - exp_labels: {alert: "oom", problem: "oom_killed", cause: "container_limit", setting: "limits.memory", limit: "2Gi", namespace: "airflow", workload_kind: "Pod", workload: "*", container: "app", batch_limit: "2Gi", severity: warning}
       exp_annotations:
         summary: "Container app of batch work in airflow ran out of memory."
         description: "The kernel killed a process at a memory limit of 2Gi (container_limit). One of the pods is train-3. Raise limits.memory to 4096Mi. Run: kubectl kubepods incidents -n airflow --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
 # A database with more data than any limit holds.
 - interval: 1m
   input_series:
@@ -365,7 +365,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web is slowed down by a memory limit."
         description: "It rereads its files or waits for memory at a limit of 8Gi. Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#reclaiming
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#reclaiming
 # The end of a loop does not bring back the warning about the limit before.
 - interval: 1m
   input_series:
@@ -395,7 +395,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web ran out of memory."
         description: "The kernel killed a process at a memory limit of 256Mi (container_limit). Raise limits.memory to 512Mi. With the new limit, also set -XX:MaxRAMPercentage=75.0. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
 
 # An option follows the CPU limit. An exec probe keeps its label, but gets no sentence.
 - interval: 1m
@@ -409,7 +409,7 @@ tests:
       exp_annotations:
         summary: "A CPU limit keeps delaying the work of Deployment shop/web."
         description: "Container c waits for a CPU limit of 100m. Raise limits.cpu to 400m. With the new limit, also set GOMAXPROCS=1. If no client waits, the runbook says how to accept the delay. Run: kubectl kubepods explain Deployment/web -n shop"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottledtoolong
 
 # A pod that is down has the reason of its status.
 - interval: 1m
@@ -423,7 +423,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/web is down, or keeps failing."
         description: "Its status showed ImagePullBackOff. At least one pod is affected. One of the pods is a. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodspoddown
 
 # A node's OOM names its own victims.
 - interval: 1m
@@ -439,7 +439,7 @@ tests:
       exp_annotations:
         summary: "Node n1 killed processes of pods that were within their limits."
         description: "All pods together, or the node itself, had no memory left (node). It killed data/db-1. Raise the pods' requests.memory to what they use. Run: kubectl kubepods incidents -A --node n1"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodeoom
 
 # A full node has no value to set.
 - interval: 1m
@@ -453,7 +453,7 @@ tests:
       exp_annotations:
         summary: "Pods keep waiting for the CPUs of n1."
         description: "2 pods wait. Add nodes, or run fewer pods. Run: kubectl kubepods explain node/n1"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodecpucontention
 
 # An alert recommends 1000m. The owner tries 500m, and sets 1000m 22 minutes later. The alert about 500m fires while that limit is in force.
 - interval: 1m
@@ -482,17 +482,17 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/files ran out of memory."
         description: "The kernel killed a process at a memory limit of 8Gi (container_limit). Tmpfs or shared memory held 5.5GiB. Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/files -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
     - exp_labels: {alert: "oom", cause: "container_limit", setting: "limits.memory", limit: "8Gi", namespace: "shop", workload_kind: "Deployment", workload: "workers", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/workers ran out of memory."
         description: "The kernel killed a process at a memory limit of 8Gi (container_limit). At least 20 other processes held most of the memory. Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/workers -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
     - exp_labels: {alert: "oom", cause: "container_limit", setting: "limits.memory", limit: "8Gi", namespace: "shop", workload_kind: "Deployment", workload: "usual", container: "c", severity: warning}
       exp_annotations:
         summary: "Container c of Deployment shop/usual ran out of memory."
         description: "The kernel killed a process at a memory limit of 8Gi (container_limit). Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/usual -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
 - interval: 1m
   input_series:
   - {series: 'kubepods_alert_recommended_bytes{alert="oom_loop", cause="container_limit", setting="limits.memory", limit="8Gi", namespace="shop", workload_kind="Deployment", workload="browser", container="c", pod="a"}', values: '17179869184'}
@@ -505,7 +505,7 @@ tests:
       exp_annotations:
         summary: "Container c of Deployment shop/browser keeps running out of memory."
         description: "It was killed at least three times at a memory limit of 8Gi (container_limit). Other processes held most of the memory. Raise limits.memory to 16384Mi. Run: kubectl kubepods explain Deployment/browser -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomloop
 # Only the alert about memory has the amounts, and only for a pod above its request.
 - interval: 1m
   input_series:
@@ -521,17 +521,17 @@ tests:
       exp_annotations:
         summary: "A kubelet has evicted a pod of StatefulSet shop/db."
         description: "The node was short of memory. Pod db-0 requested 5Gi, but used 15Gi. Raise its requests.memory. One of the pods is db-0. Run: kubectl kubepods explain StatefulSet/db -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#evicted
     - exp_labels: {alert: evicted, problem: evicted, resource: ephemeral-storage, namespace: shop, workload_kind: StatefulSet, workload: db, severity: warning}
       exp_annotations:
         summary: "A kubelet has evicted a pod of StatefulSet shop/db."
         description: "It exceeded a storage limit, or the node was short of disk space. One of the pods is db-1. Run: kubectl kubepods explain StatefulSet/db -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#evicted
     - exp_labels: {alert: evicted, problem: evicted, resource: memory, namespace: shop, workload_kind: StatefulSet, workload: modest, severity: warning}
       exp_annotations:
         summary: "A kubelet has evicted a pod of StatefulSet shop/modest."
         description: "The node was short of memory. One of the pods is modest-0. Run: kubectl kubepods explain StatefulSet/modest -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#evicted
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#evicted
 # A resize in minute 3 does not reach the kernel. The advice from before does not return with the next kills.
 - interval: 1m
   input_series:
@@ -549,7 +549,7 @@ tests:
       exp_annotations:
         summary: "Container c of StatefulSet shop/api ran out of memory."
         description: "The kernel killed a process at a memory limit (pod_limit). One of the pods is api-0. Run: kubectl kubepods explain StatefulSet/api -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
   - eval_time: 12m
     alertname: KubepodsOomLoop
     exp_alerts:
@@ -557,7 +557,7 @@ tests:
       exp_annotations:
         summary: "Container c of StatefulSet shop/api keeps running out of memory."
         description: "It was killed at least three times at a memory limit (pod_limit). One of the pods is api-0. Run: kubectl kubepods explain StatefulSet/api -n shop --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomloop
 - name: an agent that is down, one without an address, and a node without one
   interval: 1m
   input_series:
@@ -593,7 +593,7 @@ tests:
       exp_annotations:
         summary: The alerts about pods are off, because the scrape of the job j replaces their namespace.
         description: Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodslabelsoverridden
 # A workload that fills the memory of a node is asked for a higher request.
 - interval: 1m
   input_series:
@@ -607,7 +607,7 @@ tests:
       exp_annotations:
         summary: media/encoder makes pods wait for the memory of its nodes.
         description: "Other pods wait. media/encoder holds far more memory than it requests. If it needs that much, raise requests.memory to 3072Mi for its container c, so that it gets a node with enough room. Run: kubectl kubepods explain Deployment/encoder -n media"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodememorystall
 # The series loses its label recommended in minute 5. It stays one alert, which has fired from the start.
 - interval: 1m
   input_series:
@@ -632,7 +632,7 @@ tests:
       exp_annotations:
         summary: "Container c of DaemonSet ops/logs keeps running out of memory."
         description: "It was killed at least three times at its old memory limit, because a resize has not reached the kernel. One of the pods is logs-old on node n1. Replace the pod. Check first that its template has the new limit too. Run: kubectl kubepods explain DaemonSet/logs -n ops --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomloop
   - alertname: KubepodsOomLoop
     eval_time: 12m
     exp_alerts:
@@ -640,6 +640,6 @@ tests:
       exp_annotations:
         summary: "Container c of DaemonSet ops/logs keeps running out of memory."
         description: "It was killed at least three times at its old memory limit, because a resize has not reached the kernel. One of the pods is logs-new on node n2. Replace the pod. Check first that its template has the new limit too. Run: kubectl kubepods explain DaemonSet/logs -n ops --since 1d"
-        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+        runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomloop
   promql_expr_test:
   - {expr: 'changes(ALERTS_FOR_STATE{alertname="KubepodsOomLoop"}[15m]) + count_over_time(ALERTS_FOR_STATE[15m]) == bool 13', eval_time: 12m, exp_samples: [{labels: '{alertname="KubepodsOomLoop", alert="oom_loop", cause="failed_resize", namespace="ops", workload_kind="DaemonSet", workload="logs", container="c", severity="critical"}', value: 1}]}

@@ -24,7 +24,7 @@ Only a cluster and Argo CD list kinds. Plain helm template cannot know what the 
 {{- if $object.enabled }}
 {{- /* lookup finds nothing in Argo CD, which may install the Operator later. */}}
 {{- if and $lacksKind (lookup "v1" "Namespace" "" "kube-system") }}
-{{- fail (printf "This cluster has no kind %s, which comes with the Prometheus Operator. Install kube-prometheus-stack first. Or remove %s.enabled, and read \"Prometheus without the Operator\" in deploy/README.md." $object.kind (untitle $object.kind)) }}
+{{- fail (printf "This cluster has no kind %s, which comes with the Prometheus Operator. Install kube-prometheus-stack first. Or remove %s.enabled, and read \"Prometheus without the Operator\" in docs/other-setups.md." $object.kind (untitle $object.kind)) }}
 {{- end }}
 {{- print "true" }}
 {{- else if not $lacksKind }}

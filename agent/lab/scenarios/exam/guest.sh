@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the exam on the cluster of shared/guest.sh. README.md describes it.
+# Runs the exam on the cluster of shared/guest.sh. The lab's README describes it.
 set -eu
 ln -sfn "$share/programs" /opt/programs
 # A printed command runs as the user who has asked, so the cures need one who may change workloads. The gate runs without the chart.

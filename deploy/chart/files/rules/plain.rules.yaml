@@ -14,7 +14,7 @@ groups:
       description: >-
         A CPU limit stops it in {{ $value | humanizePercentage }} of its periods.
         Run: kubectl kubepods explain {{ $labels.pod }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottleratiohigh
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottleratiohigh
 
   # The range is longer than Alertmanager's default group_interval of 5m. Otherwise the alert could end before it is sent.
   - alert: KubepodsOomKill
@@ -27,4 +27,4 @@ groups:
       description: >-
         The cause is {{ $labels.cause }}. Run: kubectl kubepods
         {{ with $labels.namespace }}explain {{ $labels.pod }} -n {{ . }}{{ else }}incidents -A{{ end }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomkill
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomkill

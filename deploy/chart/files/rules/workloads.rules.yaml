@@ -32,7 +32,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}{{ if eq $labels.cause "failed_resize" }} Replace the pod. Check first that its template has the new limit too.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoom
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoom
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsOomLoop
@@ -58,7 +58,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}{{ if eq $labels.cause "failed_resize" }} Replace the pod. Check first that its template has the new limit too.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoomloop
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomloop
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsPodEvicted
@@ -78,7 +78,7 @@ groups:
         {{- if eq $labels.resource "memory" }}{{- range printf `topk(1, last_over_time(kubepods_alert_evicted_working_set_bytes{cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q}[30m]))` (index $labels "cluster") (index $labels "namespace") (index $labels "workload") (index $labels "container") (index $labels "limit") | query }} Pod {{ .Labels.pod }} requested {{ .Labels.pod_request }}, but used {{ .Value | humanize1024 }}. Raise its requests.memory.{{ end }}{{ end }}
         {{- range printf `topk(1, last_over_time(kubepods_alert{alert="evicted", cluster=%q, namespace=%q, workload=%q, container=%q, limit=%q, cause=%q, resource=%q}[30m]))` (index $labels "cluster") (index $labels "namespace") (index $labels "workload") (index $labels "container") (index $labels "limit") (index $labels "cause") (index $labels "resource") | query }} One of the pods is {{ .Labels.pod }}{{ with .Labels.node }} on node {{ . }}{{ end }}.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsPodDown
@@ -104,7 +104,7 @@ groups:
         {{- else if $labels.request }} Raise {{ $labels.setting }}.{{ end }}
         {{- if match "requests.cpu" (print $labels.setting $labels.also) }} If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodspoddown
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodspoddown
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsRestartsWhileThrottled
@@ -126,7 +126,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}incidents{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }} --since 1d
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsrestartswhilethrottled
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsrestartswhilethrottled
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsThrottledTooLong
@@ -150,7 +150,7 @@ groups:
         {{- if match "requests" (print $labels.also) }} The new request reserves that much CPU. If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}{{ end }}
         If no client waits, the runbook says how to accept the delay.
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsthrottledtoolong
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottledtoolong
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsCpuContention
@@ -171,7 +171,7 @@ groups:
         {{- if not $labels.also }} If it has a CPU limit, keep that above the request.{{ end }}
         If an autoscaler scales it by CPU utilization, lower that target too, or you get fewer replicas.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodscpucontention
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodscpucontention
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsReclaiming
@@ -193,7 +193,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsMemoryGrows
@@ -216,7 +216,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsMemoryNearLimit
@@ -238,7 +238,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsProblem
@@ -260,7 +260,7 @@ groups:
         {{- if match "^spec" (index $labels "setting") }} The command shows whether more limits must rise.{{ end }}
         {{- else if $labels.no_room }} The node is too small for a higher memory limit. Use larger nodes, or let the program use less.{{ end }}
         Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#{{ $labels.problem }}
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#{{ $labels.problem }}
       dashboard_url: '<<GRAFANA>>/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeOom
@@ -274,7 +274,7 @@ groups:
         {{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}
         Raise the pods' requests.memory to what they use.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeoom
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodeoom
       dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeNearEviction
@@ -285,7 +285,7 @@ groups:
       description: >-
         Less than 3 % of the node's memory is left before it does.
         Run: kubectl kubepods top -A --node {{ or $labels.node $labels.instance }} --sort-by eviction
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodeneareviction
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodeneareviction
       dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsOomInUnknownPod
@@ -296,7 +296,7 @@ groups:
       description: >-
         The pod ended before the agent could read it, or the API server does not know it.
         Run: kubectl kubepods incidents -A --node {{ or $labels.node $labels.instance }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsoominunknownpod
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoominunknownpod
       dashboard_url: '<<GRAFANA>>/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsAgentImpaired
@@ -306,7 +306,7 @@ groups:
       summary: 'The agent of {{ or $labels.node $labels.instance }} is impaired ({{ $labels.problem }}).'
       description: >-
         The runbook and the agent's log say what to do.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentimpaired
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsagentimpaired
       dashboard_url: '<<GRAFANA>>/d/kubepods-agent{{ with $labels.cluster }}?var-cluster={{ urlquery . }}{{ end }}'
 
   # A job that finds its targets by annotation has any name, but copies the labels of the Service or the pod.
@@ -322,7 +322,7 @@ groups:
       summary: 'The agent of {{ or $labels.node $labels.instance }} cannot be scraped.'
       description: >-
         Its node has no other alerts until it is back.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentdown
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsagentdown
       dashboard_url: '<<GRAFANA>>/d/kubepods-agent{{ with $labels.cluster }}?var-cluster={{ urlquery . }}{{ end }}'
 
   # Needs kube-state-metrics. A pod without an address is no target, so it has no series of up.
@@ -338,7 +338,7 @@ groups:
       summary: '{{ with $labels.node }}Node {{ . }}{{ else }}A node{{ end }} has no running agent.'
       description: >-
         The agent's pod has no address, or was not created. Read the Events in the namespace {{ $labels.namespace }}.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentmissing
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsagentmissing
       dashboard_url: '<<GRAFANA>>/d/kubepods-agent{{ with $labels.cluster }}?var-cluster={{ urlquery . }}{{ end }}'
 
   # Each agent that knows kubepods_alert has this counter, in every profile.
@@ -354,7 +354,7 @@ groups:
       summary: '{{ if eq $value 1.0 }}One node gets{{ else }}{{ $value }} nodes get{{ end }} no alerts, because the agent does not serve kubepods_alert.'
       description: >-
         Its image is older than these rules, or it runs with --metrics.disable=problems. Upgrade it to an image with a new tag, or remove that flag.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsagentwithoutalerts
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsagentwithoutalerts
       dashboard_url: '<<GRAFANA>>/d/kubepods-agent{{ with $labels.cluster }}?var-cluster={{ urlquery . }}{{ end }}'
 
   - alert: KubepodsLabelsOverridden
@@ -364,7 +364,7 @@ groups:
       summary: 'The alerts about pods are off, because the scrape of the job {{ $labels.job }} replaces their namespace.'
       description: >-
         Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads.
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodslabelsoverridden
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodslabelsoverridden
       dashboard_url: '<<GRAFANA>>/d/kubepods-agent{{ with $labels.cluster }}?var-cluster={{ urlquery . }}{{ end }}'
 
 # Some hosted services allow only 20 rules in a group.
@@ -391,7 +391,7 @@ groups:
         {{- else }} Add nodes, or run fewer pods.{{ end }}
         {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodecpucontention
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodecpucontention
       dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'
 
   - alert: KubepodsNodeMemoryStall
@@ -416,5 +416,5 @@ groups:
         {{- else }} The node is full. Move pods to other nodes, and raise requests.memory to what the pods use.{{ end }}
         {{ if $labels.workload }}Run: kubectl kubepods {{ if eq $labels.workload "*" }}explain{{ else }}explain {{ print $labels.workload_kind "/" $labels.workload | reReplaceAll "^Service/|[^A-Za-z0-9_./-]" "" }}{{ end }} -n {{ $labels.namespace }}
         {{- else }}Run: kubectl kubepods explain node/{{ or $labels.node $labels.instance }}{{ end }}
-      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#kubepodsnodememorystall
+      runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsnodememorystall
       dashboard_url: '<<GRAFANA>>{{ if $labels.workload }}/d/kubepods-pod?var-namespace={{ $labels.namespace }}{{ if ne $labels.workload "*" }}&var-workload={{ urlquery $labels.workload }}{{ end }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ else }}/d/kubepods-node?var-node={{ urlquery $labels.instance }}{{ with $labels.cluster }}&var-cluster={{ urlquery . }}{{ end }}{{ end }}{{ range query `vector(1000 * (time() - 7200))` }}&from={{ printf `%.0f` .Value }}{{ else }}&from=now-24h{{ end }}&to=now'

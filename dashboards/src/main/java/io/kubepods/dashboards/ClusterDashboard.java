@@ -79,16 +79,16 @@ final class ClusterDashboard {
     /** With a step of five minutes, a CronJob could always run between two samples. */
     private static final Table MOST_THROTTLED = Table.of(
                     "Workloads with the most throttling",
-                    "The throttle ratio of the worst replica, averaged over the time range. Time without throttling counts as 0.",
+                    "The throttle ratio of the worst replica, averaged over the time in which agents ran. Time without throttling counts as 0.",
                     CLUSTER,
                     NAMESPACE,
                     KIND,
                     WORKLOAD,
                     value("Throttle ratio", Unit.SHARE, """
         topk(10, sum_over_time(max by (@workload) (
-          kubepods_container_cpu_throttle_ratio{@, workload!=""} > 0
+                              kubepods_container_cpu_throttle_ratio{@, workload!=""} > 0
                               or label_replace(kubepods_container_cpu_throttle_ratio_by_pod{@, workload!=""} > 0, "limit", "pod", "", "")
-                            )[$__range:4m]) / scalar(count_over_time(vector(1)[$__range:4m])))"""))
+                            )[$__range:4m]) / on (cluster) group_left count_over_time(group by (cluster) (kubepods_node_info{cluster=~"$cluster"})[$__range:4m]))"""))
             .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
 
     private static final Table NODES = Table.of(

@@ -20,7 +20,7 @@ final class RulesNotice {
         return Stat.of(
                         "Recording rules",
                         needs
-                                + " The chart installs them if the cluster has the Prometheus Operator. [The manual](https://github.com/kubepods/kubepods-exporter/blob/main/deploy/rules/README.md#recorded-series)"
+                                + " The chart installs them if the cluster has the Prometheus Operator. [The manual](https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/metrics.md#recorded-series)"
                                 + " says how to compute their history.",
                         state)
                 .ifEmpty(EmptyText.LEAN);

@@ -40,12 +40,13 @@ final class SharedPanels {
 
     private SharedPanels() {}
 
-    /** A label whose values have a section in PROBLEMS.md. */
+    /** A label whose values have a section in docs/reference/problems.md. */
     static Column problem(String label) {
         return label("Problem", label, 230)
-                .link(new Link(
-                        "The manual",
-                        "https://github.com/kubepods/kubepods-exporter/blob/main/core/PROBLEMS.md#${__value.raw}"));
+                .link(
+                        new Link(
+                                "The manual",
+                                "https://github.com/kubepods/kubepods-exporter/blob/main/docs/reference/problems.md#${__value.raw}"));
     }
 
     /**

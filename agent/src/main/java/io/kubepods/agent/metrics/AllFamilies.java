@@ -11,8 +11,7 @@ public final class AllFamilies {
     private AllFamilies() {}
 
     static Stream<String> names() {
-        return Stream.concat(
-                Stream.concat(ofTheNode(), ofCadvisor()).map(Family::name), Stream.of("kubepods_pod_labels"));
+        return Stream.concat(ofTheNode(), ofCadvisor()).map(Family::name);
     }
 
     public static Stream<Family<?>> ofTheNode() {
@@ -27,6 +26,7 @@ public final class AllFamilies {
                         AdviceFamilies.CONTAINERS,
                         OomFamilies.CONTAINERS,
                         PodFamilies.ALL,
+                        PodFamilies.labels(Map.of("label_KEY", "KEY")),
                         OwnerFamilies.terminated(Map.of()),
                         AdviceFamilies.PODS,
                         OomFamilies.PODS,

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The table of docs/metrics.md. Metrics that mean the same for a container, a pod and a slice share a row. */
+/** The table of docs/reference/metrics.md. Metrics that mean the same for a container, a pod and a slice share a row. */
 final class MetricsTable {
     private MetricsTable() {}
 

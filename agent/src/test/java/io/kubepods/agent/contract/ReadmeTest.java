@@ -25,15 +25,15 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Checks that the README's answer and the tables in the documentation match the code. {@code -Dgolden.update} rewrites them. */
+/** Checks that the examples and the tables in the documentation match the code. {@code -Dgolden.update} rewrites them. */
 class ReadmeTest {
-    private static final Path METRICS = Path.of("../docs/metrics.md");
+    private static final Path METRICS = Path.of("../docs/reference/metrics.md");
 
     @Test
-    void theAnswerInTheReadmeIsThatOfTheDemo() throws IOException {
+    void theAnswerInTheManualIsThatOfTheDemo() throws IOException {
         String answer = ExplainText.of(PodSearch.explain(Diagnosed.of(StartedDemo.sampler()), "web/basket"), 120);
         String problems = answer.split("\n\n", -1)[1] + "\n";
-        check(Path.of("../README.md"), "answer", "```\n" + problems + "```\n");
+        check(Path.of("../docs/plugin.md"), "answer", "```\n" + problems + "```\n");
     }
 
     @Test
@@ -60,7 +60,10 @@ class ReadmeTest {
         String rows = CommandSpec.forAnnotatedObject(new Options()).options().stream()
                 .map(ReadmeTest::row)
                 .collect(Collectors.joining());
-        check(Path.of("../docs/agent.md"), "flags", "| flag | default | meaning |\n| --- | --- | --- |\n" + rows);
+        check(
+                Path.of("../docs/reference/agent.md"),
+                "flags",
+                "| flag | default | meaning |\n| --- | --- | --- |\n" + rows);
     }
 
     private static String row(OptionSpec flag) {
@@ -74,14 +77,14 @@ class ReadmeTest {
 
     @Test
     void theTableOfLevelsIsTheOneTheLabHoldsThemTo() throws IOException {
-        check(Path.of("../deploy/README.md"), "levels", Level.table());
+        check(Path.of("../docs/security.md"), "levels", Level.table());
     }
 
     @Test
     void theTableOfCadvisorsFamiliesHasThoseThatAreServed() throws IOException {
         List<String> served =
                 AllFamilies.ofCadvisor().map(Family::name).sorted().toList();
-        List<String> told = Files.readAllLines(METRICS).stream()
+        List<String> told = Files.readAllLines(Path.of("../docs/reference/cadvisor.md")).stream()
                 .dropWhile(line -> !line.equals("| family | notes |"))
                 .skip(2)
                 .takeWhile(line -> line.startsWith("|"))

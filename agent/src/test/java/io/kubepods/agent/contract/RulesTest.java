@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("any-jdk")
 class RulesTest {
     private static final String PAGES = "https://github.com/kubepods/kubepods-exporter/blob/main/";
-    private static final String MANUAL = "deploy/rules/README.md";
+    private static final String MANUAL = "docs/runbooks.md";
     private static final Set<String> OF_THE_SCRAPE = Set.of("job", "instance", "cluster", "exported_namespace");
 
     private static String text(JsonNode node, String... path) {
@@ -81,7 +81,7 @@ class RulesTest {
             String anchor = name.toLowerCase(Locale.ROOT);
             assertTrue(anchors(MANUAL).contains(anchor), name);
             assertTrue(
-                    Set.of(PAGES + MANUAL + "#" + anchor, PAGES + "core/PROBLEMS.md#{{ $labels.problem }}")
+                    Set.of(PAGES + MANUAL + "#" + anchor, PAGES + "docs/reference/problems.md#{{ $labels.problem }}")
                             .contains(text(alert, "annotations", "runbook_url")),
                     name);
         }

@@ -45,7 +45,7 @@ final class CounterStory implements AutoCloseable {
     /** The agent needs this long to count a kill, and to name it. */
     private static final int SECONDS_TO_COUNT = 5;
 
-    /** They begin again with what the kernel or the pod's status has if the state is lost, as docs/numbers.md says. */
+    /** They begin again with what the kernel or the pod's status has if the state is lost, as docs/reference/agent.md says. */
     private static final Set<String> NEED_THE_STATE = Set.of(
             "kubepods_container_oom_kills_total",
             "kubepods_pod_unattributed_oom_kills_total",

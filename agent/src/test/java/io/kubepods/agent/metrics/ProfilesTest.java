@@ -314,10 +314,10 @@ class ProfilesTest {
         }
     }
 
-    /** The formula of docs/metrics.md for 110 pods, each with one container that has limits and one that has none. */
+    /** The formula of docs/install.md for 110 pods, each with one container that has limits and one that has none. */
     private static double byManual(String profile) throws IOException {
         MatchResult row = Pattern.compile("\\| `" + profile + "` \\| (\\d+) \\| (\\d+) \\| (\\d+) \\| (\\d+) \\|")
-                .matcher(Files.readString(Path.of("../docs/metrics.md")))
+                .matcher(Files.readString(Path.of("../docs/install.md")))
                 .results()
                 .findFirst()
                 .orElseThrow();

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A request protects a pod, and a limit slows one down. So the agent recommends a CPU limit only for work that can wait. Otherwise the waiting pods raise
  * their requests.
  *
+ * <p>The culprit uses more than it requests, and its excess is larger than that of all other workloads combined.
+ *
  * @param culprit null unless one suspect clearly leads, and can be told to change
  * @param suspects the furthest above its requests first
  * @param waiting without the culprit's own pods

@@ -18,7 +18,7 @@ public interface Check {
     }
 
     /**
-     * A kind of problem. core/PROBLEMS.md has its words.
+     * A kind of problem. docs/reference/problems.md has its words.
      *
      * @param when what it means, and when it is reported
      * @param explains the checks whose problems this one causes, so that they are not listed beside it

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One thing that is wrong with a pod. Its title, evidence and suspicion are for people. Code decides by its id, its cause and its steps.
  *
- * @param id the stable name of its kind, as in core/PROBLEMS.md
+ * @param id the stable name of its kind, as in docs/reference/problems.md
  * @param severity from 1 to 100; 0 for a note, which is no trouble
  * @param container null if it concerns the whole pod
  * @param containerId the instance that ended; null for other problems

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fits the CPU values of a node's containers to each other. Work that can wait gets no more than it has. Each other container gets a request
  * for its use. Those that wait for their neighbours then share what the node has left, unless a culprit explains their waits.
+ *
+ * <p>A limit rises only as far as the node's CPU use stays below 75 %. One core and the container's request are always allowed. If the limit would rise
+ * by less than 20 %, the advice is to add replicas.
  */
 final class CpuSharing {
     /** A smaller share of what is left covers no burst, and would only cost a message and a rollout. */

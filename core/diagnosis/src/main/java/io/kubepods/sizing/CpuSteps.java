@@ -10,7 +10,13 @@ import io.kubepods.measure.needs.CpuUse;
 import io.kubepods.measure.needs.Needs.Need;
 import io.kubepods.measure.needs.Resource;
 
-/** The next CPU limit or request of a container that is held back. Its use does not show its need, so each step is bounded. */
+/**
+ * The next CPU limit or request of a container that is held back. Its use does not show its need, so each step is bounded.
+ *
+ * <p>A delayed container gets limit × (1 + delay / period), and at least 20 % more. Throttled batch work gets 20 % more even without a recurring delay,
+ * so that it finishes sooner. A limit above one core is rounded up to whole cores. In a Guaranteed pod, that applies only if it already has whole cores,
+ * because the request rises too.
+ */
 public final class CpuSteps {
     /** The largest factor for one step. A long streak may be one burst, or many requests that need little more than the limit. */
     private static final double LARGEST_STEP = 4;

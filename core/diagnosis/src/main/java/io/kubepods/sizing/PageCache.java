@@ -11,6 +11,9 @@ import io.kubepods.model.kubelet.Resources;
 /**
  * Bounds the memory of a container that rereads its files. Its data may be larger than any node, so page cache gets at most half of this one.
  *
+ * <p>Page cache counts as needed memory if it is mapped or was used twice. A lower recommendation always leaves room for this cache. But cache causes a
+ * higher recommendation only if the container rereads its files.
+ *
  * @param allocatable the node's memory; not positive if unknown
  * @param heldBytes the most memory of the container that the kernel could not have reclaimed
  */

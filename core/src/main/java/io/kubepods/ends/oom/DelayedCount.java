@@ -13,6 +13,8 @@ import java.util.function.Predicate;
  *   <li>The agent has restarted. The previous sample may be too old for a query's range, or have another label {@code instance}.
  *   <li>The scrapes have a gap, so the previous sample is too old.
  * </ul>
+ *
+ * <p>A gap is four minutes without a scrape. That hold never comes twice in a row, or a slow scraper would never see a rise.
  */
 public final class DelayedCount {
     /** Enough for each scraper with an interval of up to 60 s. */

@@ -13,7 +13,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Finds new ends in the pods' status, and records each once. */
+/**
+ * Finds new ends in the pods' status, and records each once.
+ *
+ * <p>A termination is recorded after 5 to 15 seconds. An exit with code 137 or 143 and no better explanation is {@code killed}, and a container that
+ * could not start counts as {@code error}. The agent cannot prove that a probe has failed, because it has no permission to read Events.
+ */
 final class TerminationDetector {
     private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(30);
 

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * values are accepted that any kubelet from 1.25 to 1.37, any container runtime and either cgroup driver may write.
  *
  * <p>The formulas and their sources are in {@link Cpu}, {@link Memory}, {@link OomScoreAdj} and {@link PodResources}.
+ *
+ * <p>MemoryQoS, swap and disabled quotas depend on the kubelet's configuration, so they are checked only with --kubelet.config. The check uses today's
+ * configuration, even if the pod is older.
  */
 public final class Expected {
     private static final long MILLIS_PER_CORE = 1_000;

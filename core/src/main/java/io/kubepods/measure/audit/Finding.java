@@ -17,7 +17,7 @@ public enum Finding {
 
     private final String label = name().toLowerCase(Locale.ROOT);
 
-    /** The name in metrics and in core/PROBLEMS.md. */
+    /** The name in metrics and in docs/reference/problems.md. */
     public String label() {
         return label;
     }

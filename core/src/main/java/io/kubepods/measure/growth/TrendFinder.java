@@ -5,6 +5,9 @@ package io.kubepods.measure.growth;
  * was given back never counts. All tests compare parts of that time with each other, so they work alike for minutes and for days.
  *
  * <p>The histories of one thread can share a finder.
+ *
+ * <p>The history leaves out page cache, reclaimable slab and temporary peaks. Growth counts as steady if it still continues, and has added at least 4Mi
+ * and 3 % of the current use.
  */
 public final class TrendFinder implements FloorHistory.Visitor {
     private static final int MIN_SECONDS = 120;

@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the seconds in which the node is short of CPU, from cpu.pressure of the root cgroup. On a calm node, that is its only read. */
+/**
+ * Finds the seconds in which the node is short of CPU, from cpu.pressure of the root cgroup. On a calm node, that is its only read.
+ *
+ * <p>The containers' waits are measured from the first shortage until 15 quiet minutes have passed. So the first wait has no estimate.
+ */
 final class CpuShortageReader {
     private static final Logger log = LoggerFactory.getLogger(CpuShortageReader.class);
 

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The constants were fitted to 35 runs of five model servers beside a busy pod, on 16 CPUs. {@code ModelLatencyBenchmark} checks them on new runs.
+ *
+ * <p>A container that waits for at least a quarter of every second counts as never catching up, and has no estimate. The estimate needs cpu.pressure in
+ * the root cgroup, and ticks of at most 2 s.
  */
 public final class ContentionDelay {
     /** A second with this much more than the usual wait is part of a streak. With 0.15, only 57 % of the estimates fit, instead of 74 %. */

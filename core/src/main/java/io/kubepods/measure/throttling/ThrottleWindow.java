@@ -17,6 +17,8 @@ import java.time.Duration;
  * <p>Stores no ticks until the first period is counted.
  *
  * <p>The counters are those of CFS bandwidth control. Schedulers of sched_ext were not tried.
+ *
+ * <p>A scrape does not reset the window. After a container restarts, the window covers only the new instance.
  */
 public final class ThrottleWindow {
     public static final Duration LENGTH = Duration.ofSeconds(60);

@@ -13,7 +13,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Replays the memory of real programs. docs/benchmarks.md has the method, and the scores that this test prints. */
+/**
+ * Replays the memory of real programs. The test prints the scores below.
+ *
+ * <p>We recorded 14 leaking and 27 healthy runs of PostgreSQL, Redis, memcached, Prometheus, nginx, gunicorn, Node.js, Go and a JVM on Linux 6.12. Each
+ * took about 30 minutes with generated load. The agent gets only the memory use, and not the programs' options.
+ *
+ * <p>A leak counts as found if it is reported ten minutes before the kill, and the predicted time is right within a factor of two. For a healthy run,
+ * any report is a false alarm.
+ *
+ * <p>The agent's early note found 13 of the 14 leaks, but also appeared in 19 of the 27 healthy runs. No run got more than a note, because a warning
+ * needs 30 minutes of growth. {@code predict_linear} with its best settings found 13 leaks, with 8 false alarms.
+ *
+ * <p>Replayed 48 times more slowly, the runs last a day. The warning then found 13 leaks three hours before the kill, with one false alarm.
+ */
 @Tag("stress")
 class RecordedRunsTest {
     private static final Path TRACES = Path.of("src/test/resources/traces");

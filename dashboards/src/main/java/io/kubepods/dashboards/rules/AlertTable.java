@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** The alerts about pods and crowded nodes with their words. Each fires once for a workload. */
 final class AlertTable {
     private static final String OF_LIMIT = "{{ with $labels.limit }} of {{ . }}{{ end }}";
-    private static final String PROBLEM_PAGE = "core/PROBLEMS.md#";
+    private static final String PROBLEM_PAGE = "docs/reference/problems.md#";
     private static final Set<Alert> WITH_CHECKLIST = Set.of(
             Alert.OOM,
             Alert.OOM_LOOP,

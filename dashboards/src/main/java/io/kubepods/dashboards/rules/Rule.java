@@ -24,7 +24,7 @@ final class Rule {
     Rule(String name, String expression) {
         this.name = name;
         this.expression = expression;
-        runbook = "deploy/rules/README.md#" + name.toLowerCase(Locale.ROOT);
+        runbook = "docs/runbooks.md#" + name.toLowerCase(Locale.ROOT);
     }
 
     Rule comment(String... lines) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** The text of deploy/rules/workloads.rules.yaml, and of its copy in the chart. */
 final class RuleFile {
     private static final String HEADER = """
-            # Alerts for any store that speaks PromQL, one for each workload and container. README.md describes each.
+            # Alerts for any store that speaks PromQL, one for each workload and container. docs/runbooks.md describes each.
             # The agent decides when a problem deserves a message, and exports kubepods_alert for that long. Read a query from the inside:
             #
             #   last_over_time  keeps a warning for 30 minutes, which bridges the gaps between replicas. The agent sets muted_by if no message is needed, as for a throttled Job.

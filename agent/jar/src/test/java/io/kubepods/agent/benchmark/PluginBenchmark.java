@@ -34,6 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>{@code -Dbenchmark.other=DIRECTORY} names another built checkout, whose plugin then runs in turn with this one. With {@code
  * -Dbenchmark.hanging=true}, every fiftieth agent hangs, including the last. With {@code -Dbenchmark.oldAgents=true}, they always send all rows.
+ *
+ * <p>With 500 simulated agents of 220 containers each, which share two CPUs with the plugin, {@code top -A} took 8 to 9 s on JDK 17.
  */
 class PluginBenchmark {
     private static final int NODES = 500;

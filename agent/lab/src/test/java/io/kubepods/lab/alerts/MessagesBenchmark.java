@@ -21,6 +21,21 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Counts the messages for each {@link Story}, until its alerts have resolved. A real Alertmanager gets the alerts 300 times as fast as they
  * happened, and its waiting times are as much shorter. All stories run together, each as a cluster of its own.
+ *
+ * <p>The counts for six hours with kube-prometheus-stack's route. If our own route gives another count, that count is in brackets. The rules were not
+ * tuned on the last three cases.
+ *
+ * <ul>
+ *   <li>a pod that is killed every 45 minutes: 4
+ *   <li>one noisy server with 40 neighbours in ten namespaces: 20 (30)
+ *   <li>38 healthy backups and builds that use their whole CPU limit: 0
+ *   <li>a rollout of 12 replicas that are all in an OOM loop, undone after an hour: 3 (4)
+ *   <li>a noisy Deployment on three nodes, busy for 20 minutes of each hour: 12
+ *   <li>a CronJob that is killed in each run, every hour: 12
+ * </ul>
+ *
+ * <p>Seven other cases send two messages each. One has 30 throttled replicas, and another a node's OOM with ten victims. All cases together send 65
+ * messages.
  */
 class MessagesBenchmark {
     private static final int MINUTES_AFTER = 100;

@@ -100,6 +100,29 @@ class PrometheusAlertmanagerLiveTest {
         }
     }
 
+    @Test
+    void theManualsRouteMutesOneAlertInOneNamespace() throws Exception {
+        String muting = Files.readAllLines(Repository.path("docs/alerts.md")).stream()
+                .filter(line -> line.endsWith("receiver: \"null\"}"))
+                .findFirst()
+                .orElseThrow();
+        String route = RunningAlertmanager.shippedRoute()
+                .replace("\n  routes:\n", "\n  routes:\n" + muting + "\n")
+                .replace("{name: pager}", "{name: pager}, {name: \"null\"}");
+        try (RunningAlertmanager alertmanager = new RunningAlertmanager(directory, route, "0s", "1h", "4h")) {
+            alertmanager.post(
+                    List.of(Map.of("alertname", "KubepodsThrottledTooLong", "namespace", "ci", "workload", "muted")),
+                    List.of());
+            alertmanager.post(
+                    List.of(Map.of("alertname", "KubepodsOom", "namespace", "ci", "workload", "a")), List.of());
+            assertEquals("platform: 1 x KubepodsOom of a", next(alertmanager));
+            alertmanager.post(
+                    List.of(Map.of("alertname", "KubepodsThrottledTooLong", "namespace", "shop", "workload", "b")),
+                    List.of());
+            assertEquals("platform: 1 x KubepodsThrottledTooLong of b", next(alertmanager));
+        }
+    }
+
     private static String next(RunningAlertmanager alertmanager) throws InterruptedException {
         JsonNode message = alertmanager.messages.take();
         return "%s: %d x %s of %s"
@@ -151,7 +174,7 @@ class PrometheusAlertmanagerLiveTest {
 
     /** The line that alerts on any problem, without its waiting time. */
     private static String ruleOfTheManual() throws IOException {
-        return Files.readAllLines(Repository.path("docs/tasks.md")).stream()
+        return Files.readAllLines(Repository.path("docs/queries.md")).stream()
                 .map(String::strip)
                 .filter(line -> line.startsWith("- {alert: PodHasProblem"))
                 .map(line -> line.substring(2).replaceFirst("for: \\w+", "for: 0s"))

@@ -22,7 +22,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** An OOM kill goes through the jar, a real ruler with the alerts by workload, and Alertmanager. The test prints how long that took. */
+/**
+ * An OOM kill goes through the jar, a real ruler with the alerts by workload, and Alertmanager. The test prints how long that took.
+ *
+ * <p>An OOM kill reached Alertmanager's receiver after 46 s with Prometheus, and after 63 s with vmalert. These are single runs, with scrapes and rules
+ * every 15 s, and a {@code group_wait} of 30 s. {@code -Ddelivery.seconds=15} sets that interval.
+ */
 class PrometheusDeliveryLiveTest {
     /** -Ddelivery.seconds=15 gives the usual intervals, with Alertmanager's group_wait of 30 s. */
     private static final int SECONDS = Integer.getInteger("delivery.seconds", 2);

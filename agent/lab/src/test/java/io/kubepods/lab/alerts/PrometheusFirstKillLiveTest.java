@@ -114,7 +114,7 @@ class PrometheusFirstKillLiveTest {
             scrape.addAll(i < deletedAt ? List.of(team) : List.of());
             ruler.add(scrape, node.start);
         }
-        ruler.expect(query("docs/tasks.md", "# kube-state-metrics"), "{label_team=\"orders\"}");
+        ruler.expect(query("docs/queries.md", "# kube-state-metrics"), "{label_team=\"orders\"}");
         ruler.check(directory);
     }
 

@@ -62,7 +62,7 @@ class PrometheusReceiversLiveTest {
                 String text = "**" + attachment.path("title").asString("") + "** "
                         + attachment.path("text").asString("").strip();
                 if (text.contains("web/suggest")) {
-                    String link = "\n<https://\\S+/deploy/rules/README.md#kubepodsthrottledtoolong\\|Runbook>$";
+                    String link = "\n<https://\\S+/docs/runbooks.md#kubepodsthrottledtoolong\\|Runbook>$";
                     slack = text.replaceFirst(link, "");
                     assertNotEquals(text, slack);
                 }

@@ -16,7 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
-/** The real agent in simulated time, and promtool with the rules of each kind of store. Minutes count from the start of the trouble. */
+/**
+ * The real agent in simulated time, and promtool with the rules of each kind of store. Minutes count from the start of the trouble.
+ *
+ * <p>The tests simulate what differs in Mimir, Grafana, Thanos and hosted services: no staleness markers, samples that are a minute late, scrapes every
+ * 60 s, and a ruler that adds a label.
+ */
 class PrometheusStoresLiveTest {
     private static final int MINUTE = 60;
     private static final int CALM = 6 * MINUTE;
@@ -134,7 +139,7 @@ class PrometheusStoresLiveTest {
 
     private Path rulesOfTheManual() throws IOException {
         String rules = Pattern.compile("(?s)```yaml\nprometheusRule:\n  additionalRules:\n(.*?)```")
-                .matcher(Files.readString(Repository.path("docs/tasks.md")))
+                .matcher(Files.readString(Repository.path("docs/queries.md")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining("", Files.readString(Rules.PLAIN) + "- name: own\n  rules:\n", ""));

@@ -19,7 +19,40 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * One file of {@code agent/lab/exam/troubles}, or its healthy twin. The README there describes the fields.
+ * One file of {@code agent/lab/exam/troubles}, or its healthy twin. The first document of the file is the verdict, with these fields:
+ *
+ * <ul>
+ *   <li>{@code until}: the condition under which the trouble has happened
+ *   <li>{@code steps}: a list of actions that cause the trouble. {@code until: CONDITION} waits, {@code create: pod/NAME} creates an object late, and
+ *       {@code run: COMMAND} can call the functions of {@code steps.sh}
+ *   <li>{@code ask}: the argument of {@code explain}. Default: the last object
+ *   <li>{@code problem}, {@code container}: the id of the problem, and its container. Without an id, there must be no problem
+ *   <li>{@code note}: instead of {@code problem}: the id of a verdict that must be only a note
+ *   <li>{@code facts}: what the title, evidence, suspicion and fix of that problem must say
+ *   <li>{@code also}: the ids of other problems that are true, and may be reported
+ *   <li>{@code meanwhile}: the ids of problems that may be reported until the right verdict is known
+ *   <li>{@code within}: the seconds from {@code until} to the right answer in the replay. Default: 20
+ *   <li>{@code says}, {@code never}: what the whole text must say, and must not
+ *   <li>{@code describe}: words that both {@code kubectl describe} and {@code explain} must print
+ *   <li>{@code gate}: {@code passed} or {@code failed}: the outcome of {@code explain --wait}, which starts after {@code until}
+ *   <li>{@code cure}: {@code true} if a printed command must cure the trouble. Like {@code twin}, it can have a {@code change} of the manifest
+ *   <li>{@code twin}: {@code change} replaces text of the manifest, and {@code until} is its condition (default: ready). The twin may have only the
+ *       problems in its own {@code also} and {@code meanwhile}
+ * </ul>
+ *
+ * <p>Conditions, ids and facts are regular expressions. The exam writes a line for each pod status and Event in the trouble's namespace, and a condition
+ * must match one of these lines. Examples are "main {phase:Running,…}", {@code main deleted} and {@code Warning FailedMount: …}.
+ *
+ * <p>Objects and containers are named {@code main}, and each trouble has a namespace of its own. Pods use the node's network and have no token. The
+ * image runs {@code trouble.c}; that file describes the arguments. The PriorityClass {@code high} exists. The word {@code hunter2} stands for a secret,
+ * and must not appear in any JSON. All pods of a wave share 800m and 900Mi.
+ *
+ * <p>Waves run one after the other. The guest has one CPU. Keep a trouble out of the wave {@code calm} if it burns CPU, fills the memory or has large
+ * requests. The troubles of {@code before-agent} happen before the agent's first start. If a trouble takes more than three minutes, put it in a wave
+ * whose name begins with {@code slow}. {@code .ci/full} skips those waves.
+ *
+ * <p>The waves {@code slow-healthy*} run healthy real programs for 30 minutes. These share 4900Mi of memory. They use the image {@code lab/programs:1},
+ * and need a JDK 25 on this machine. The step {@code run: load PORT LOAD} sends requests.
  *
  * @param name also its namespace
  * @param steps the last one waits until the trouble has happened

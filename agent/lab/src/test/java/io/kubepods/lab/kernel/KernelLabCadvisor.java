@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * The series that /metrics/cadvisor must have for the guest's files. They follow cAdvisor's definitions for cgroup v2, with the corrections
- * of docs/metrics.md. This class uses only the kernel's files and none of the agent's code.
+ * of docs/reference/cadvisor.md. This class uses only the kernel's files and none of the agent's code.
  */
 final class KernelLabCadvisor {
     private final KernelLabDump dump;

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compares the agent's estimate, warning and recommended limit with the delays that a client of real servers sees. It records new runs for
  * {@code -Dlatency.seed}, or continues their file in {@code target}. With {@code -Dlatency.runs=FILE}, it only judges the runs of that file.
+ *
+ * <p>docs/benchmarks.md has the results for the seed 31. Its 42 runs have bursts, sparse requests and steady load, periods of 20 to 100 ms, and limits
+ * of containers and of pods. The figures for the fix are from the seed 21.
  */
 class LatencyBenchmark {
     private static final long SEED = Long.getLong("latency.seed", 1);

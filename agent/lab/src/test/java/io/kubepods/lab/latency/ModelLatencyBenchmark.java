@@ -33,6 +33,33 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tries the agent's delays and recommendations on models of servers with many CPUs. The system properties are {@code latency.seed}, {@code
  * latency.cpus} (16), and {@code latency.loads} with names from {@code model-loads.h}.
+ *
+ * <p>docs/benchmarks.md has the main results. These are the others, for the seed 31.
+ *
+ * <p>Limits. Each of eleven models gets three limits that are too low. The false alerts were for delays of 61 to 80 ms. Five runs were always at their
+ * limit, and had no estimate. The ideal limit is the lowest one that delays no request by 50 ms. In 24 of 33 runs, the recommendation was 0.5 to 2.5
+ * times that limit. The others were usually too low, because one recommendation raises a limit only so far. With 64 CPUs, we tried only one model.
+ * Delays of 85 and 350 ms were estimated as 79 and 337 ms.
+ *
+ * <p>Neighbours. Seven of the models run beside a neighbour, and the agent watches each run in a loop of 15 minutes. In most runs, the neighbour is a
+ * batch worker that requests 8 cores. In 14 of the 63 runs, it is another server. In 14 others, the waiting model has a harmless CPU limit.
+ *
+ * <ul>
+ *   <li>All 34 delays of 300 ms or more got an alert.
+ *   <li>12 runs had a harmless limit and a delay of 300 ms or more. In two of them, the agent also blamed the limit.
+ *   <li>The alert recommended a limit for the worker in 26 of 31 runs. It never recommended one for the server, in ten runs. If the worker's burst is
+ *       short, the agent does not identify it, and recommends a higher request for the waiting pod.
+ *   <li>No fix slowed a server by more than 100 ms. If the neighbour was a server, it became at most 85 ms slower. The CPU requests of all these runs
+ *       rose from 313 to 328 cores in total.
+ *   <li>The model of an event loop can get a false alert, because its many short waits add up.
+ * </ul>
+ *
+ * <p>Rare bursts. In some runs, the burst is the server's own work, and its CPU limit delays it. In the others, a neighbour fills all CPUs for 0.6 or 2
+ * s. Each run is replayed in a loop of two hours. Every 1, 2 or 5 minutes, all 12 delays by a limit and all 6 by a neighbour got an alert. Every 10
+ * minutes, 3 of 4 by a limit and 0 of 2 by a neighbour did.
+ *
+ * <p>On Linux 7.3, a CPU request may protect a pod less. The event loop requested 400m, beside a busy neighbour. It waited 120 ms on Linux 6.12, but 786
+ * ms in one run on 7.3-rc7.
  */
 class ModelLatencyBenchmark {
     private static final long SEED = Long.getLong("latency.seed", 1);

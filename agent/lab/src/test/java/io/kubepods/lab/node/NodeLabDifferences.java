@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accepted differences from the kubelet: three tables of docs/metrics.md and KUBELET.md, each below a heading that ends with the endpoint's path. A row's
+ * The accepted differences from the kubelet: three tables of docs/reference/cadvisor.md and kubelet-differences.md, each below a heading that ends with the endpoint's path. A row's
  * first cell has series, such as {@code container_network_*} or {@code container_spec_*{id="/"}}. The second cell is a {@link Kind};
  * "sometimes" marks a difference that need not occur.
  */
@@ -85,7 +85,9 @@ final class NodeLabDifferences {
     static NodeLabDifferences of(String endpoint) throws IOException {
         NodeLabDifferences differences = new NodeLabDifferences();
         boolean isBelow = false;
-        String page = endpoint.equals("/metrics/cadvisor") ? "docs/metrics.md" : "agent/lab/KUBELET.md";
+        String page = endpoint.equals("/metrics/cadvisor")
+                ? "docs/reference/cadvisor.md"
+                : "agent/lab/src/test/resources/kubelet-differences.md";
         for (String line : Files.readAllLines(Repository.path(page))) {
             isBelow = line.startsWith("#") ? line.endsWith("`" + endpoint + "`") : isBelow;
             Matcher row = ROW.matcher(line);

@@ -16,7 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
-/** Compares the README's query for OOM kills with the kernel's log of a real node. {@code agent/lab/scenarios/counter/guest.sh} has the steps. */
+/**
+ * Compares the README's query for OOM kills with the kernel's log of a real node. {@code agent/lab/scenarios/counter/guest.sh} has the steps.
+ *
+ * <p>In one run of 12 minutes, the README's query counted each of 18 kills once, with the recommended chart and Prometheus 2.42. Six kills happened
+ * while no agent ran. One of these had no pod's name, and one no container's name.
+ */
 class OomCounterLiveTest {
     private static NodeLab lab;
 

@@ -27,7 +27,13 @@ import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Compares the alerts about real OOM kills with the kernel's log. {@code agent/lab/scenarios/kills/guest.sh} has the steps. */
+/**
+ * Compares the alerts about real OOM kills with the kernel's log. {@code agent/lab/scenarios/kills/guest.sh} has the steps.
+ *
+ * <p>docs/benchmarks.md has the main results. The benchmark also follows the advice. Two more pods needed 160Mi, and began with a limit of 32Mi. We
+ * applied each alert's fix: to one pod by a resize, and to the other by replacing it. For each pod, the first alert recommended 136Mi. The second
+ * recommended 272Mi, which was enough. Each alert was gone within two scrapes after the limit was raised.
+ */
 class OomKillsBenchmark {
     private static final Pattern KILL =
             Pattern.compile("task_memcg=\\S*-pod([0-9a-f_]{36})\\.slice/cri-containerd-(\\w+)");

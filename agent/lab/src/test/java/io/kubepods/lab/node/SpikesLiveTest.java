@@ -15,7 +15,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The peaks of memory on a real cluster, with scrapes every 30 s. {@code agent/lab/scenarios/spikes/guest.sh} has the steps. */
+/**
+ * The peaks of memory on a real cluster, with scrapes every 30 s. {@code agent/lab/scenarios/spikes/guest.sh} has the steps.
+ *
+ * <p>docs/benchmarks.md has the main results. A reader of cached files had a ratio of 0.05, although its working set was 90 % of its limit. A temporary
+ * file and a growing log caused no peak.
+ */
 class SpikesLiveTest {
     private static final long SPIKE_BYTES = 40 << 20;
     private static final double LIMIT_OF_KILLED = 32 << 20;

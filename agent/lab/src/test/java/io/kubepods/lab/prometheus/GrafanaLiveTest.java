@@ -47,6 +47,10 @@ import tools.jackson.databind.node.ObjectNode;
  * Draws the dashboards for the demo with Grafana's own packages, and measures them in a browser. The pictures go to target/dashboards.
  * Those of the manual must still show the same text.
  * {@code -Dgolden.update} retakes them.
+ *
+ * <p>For the pictures, a real Prometheus has 30 simulated minutes of the demo, and the results of the recording rules. A small page in
+ * dashboards/src/test/grafana/pictures draws the panels with Grafana's npm packages, version 13.2: its tiles, tables, graphs, transformations and font.
+ * Our own code supplies the grid, the variables, the data source and the annotation lines.
  */
 @ResourceLock("the browser's page")
 class GrafanaLiveTest {

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the queries of the README and of {@code docs/tasks.md} on the demo. Its {@code /metrics/cadvisor} stands in for cAdvisor. */
+/** Runs the queries of the README and of {@code docs/queries.md} on the demo. Its {@code /metrics/cadvisor} stands in for cAdvisor. */
 class PrometheusQueriesLiveTest {
     @ParameterizedTest
     @ValueSource(strings = {"full", "lean", "essential"})
     void eachQueryHasAResult(String profile, @TempDir Path directory) throws Exception {
         List<String> queries = Pattern.compile("(?s)```promql\n(.*?)\n```")
                 .matcher(Files.readString(Repository.path("README.md"))
-                        + Files.readString(Repository.path("docs/tasks.md")))
+                        + Files.readString(Repository.path("docs/queries.md")))
                 .results()
                 .flatMap(block -> Stream.of(block.group(1).split("\n\n", -1)))
                 .filter(query -> profile.equals("full") || !query.startsWith("# cAdvisor"))
@@ -89,7 +89,7 @@ class PrometheusQueriesLiveTest {
     @ParameterizedTest
     @ValueSource(strings = {"namespace: kubepods-exporter", ""})
     void theRecipeForSomeNamespacesKeepsTheNode(String targetLabels, @TempDir Path directory) throws Exception {
-        String relabeling = Files.readAllLines(Repository.path("docs/tasks.md")).stream()
+        String relabeling = Files.readAllLines(Repository.path("docs/install.md")).stream()
                 .filter(line -> line.contains("action: keep"))
                 .findFirst()
                 .orElseThrow();

@@ -23,6 +23,7 @@ class PrometheusTopWorkloadsLiveTest {
             tests:
               - interval: 5m
                 input_series:
+                  - {series: 'kubepods_node_info{instance="a"}', values: 1x300}
                   - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 1x300}
                   - {series: 'kubepods_container_cpu_throttle_ratio_by_pod{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 0.02x300}
                   - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-old", workload="api", container="c"}', values: 0.5x155 stale}
@@ -48,6 +49,22 @@ class PrometheusTopWorkloadsLiveTest {
         Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
     }
 
+    @Test
+    void theFirstDayIsNotDilutedByTheRestOfTheWeek() throws Exception {
+        String test = """
+                tests:
+                  - interval: 5m
+                    input_series:
+                      - {series: 'kubepods_node_info{instance="a"}', values: _x288 1x12}
+                      - {series: 'kubepods_container_cpu_throttle_ratio{namespace="shop", workload="worker"}', values: _x288 1x12}
+                    promql_expr_test:
+                """
+                + expect(panel("Workloads with the most throttling"), sample("worker", 1))
+                + expect(inManual("throttle_ratio"), sample("worker", 1));
+        Path file = Files.writeString(directory.resolve("test.yaml"), test);
+        Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
+    }
+
     private static String killed(String pod) {
         return "instance=\"a\", namespace=\"shop\", pod=\"" + pod + "\", container=\"c\", cause=\"container_limit\"";
     }
@@ -58,7 +75,7 @@ class PrometheusTopWorkloadsLiveTest {
 
     private static String expect(String query, String samples) {
         return "      - {expr: '%s', eval_time: 25h, exp_samples: [%s]}\n"
-                .formatted(query.replace('\n', ' ').replace("7d", "1d").replace("2520", "360"), samples);
+                .formatted(query.replace('\n', ' ').replace("7d", "1d"), samples);
     }
 
     private static String panel(String title) {
@@ -75,7 +92,7 @@ class PrometheusTopWorkloadsLiveTest {
 
     private static String inManual(String metric) throws IOException {
         return Pattern.compile("(?s)```promql\n(.*?)\n```")
-                .matcher(Files.readString(Repository.path("docs/tasks.md")))
+                .matcher(Files.readString(Repository.path("docs/queries.md")))
                 .results()
                 .map(block -> block.group(1).split("\n\n", -1)[0])
                 .filter(query -> query.contains("7d") && query.contains(metric))

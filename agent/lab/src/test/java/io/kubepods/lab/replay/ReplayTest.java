@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replays the recordings of the exam. {@code agent/lab/exam/README.md} has the options. The test fails if:
+ * Replays the recordings of the exam. The test fails if:
  *
  * <ul>
  *   <li>an answer is wrong at any moment
@@ -40,6 +40,11 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Seeded variants stop or kill the agent at random moments, and restart it with its state file up to 10 s later. They also delay pods, Events
  * and the agent's watch by up to 10 s each. The answers must still not be wrong, and the agent must record and count the same terminations.
+ *
+ * <p>{@code -Dreplay.seeds=17,18} chooses these variants. {@code -Dreplay.only} selects recordings by a regular expression, and leaves the expected
+ * {@code answers.txt} unchanged. With {@code -Dreplay.trace=NAME -Dunit.tests.quiet=false}, the test prints each answer about that trouble.
+ *
+ * <p>{@code Recorder} describes the format of a recording. If a check needs a new input, add it to the recorder and record that check's wave again.
  */
 class ReplayTest {
     private static final String ONLY = System.getProperty("replay.only", "");

@@ -28,7 +28,24 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** The state of a rollout for {@code explain --wait}. The verdicts say what is wrong, and the gate decides when that is final. The components are fields of the JSON. */
+/**
+ * The state of a rollout for {@code explain --wait}. The verdicts say what is wrong, and the gate decides when that is final. The components are fields of the JSON.
+ *
+ * <p>After a crash, the gate watches the container for longer before it passes. The gate also waits for two runs of a liveness probe.
+ *
+ * <p>Crashes do not count while another new pod in the namespace is starting, for up to ten minutes. In a new workload's first five minutes, crashes and
+ * missing Secrets do not fail the gate. OOM kills and failed pulls always count. Missing agents do not change the gate's exit code. The gate keeps
+ * waiting for a pod that is not ready or has no node yet.
+ *
+ * <p>The gate fails if:
+ *
+ * <ul>
+ *   <li>a new container has crashed three times. Two crashes are enough if the second was an OOM kill, or if the container is still down 45 s later
+ *   <li>an image, a Secret or a ConfigMap has been unavailable for 45 s, or the API server has refused a Deployment's pods for that long
+ *   <li>the rollout has passed its progress deadline, or another revision has replaced it
+ *   <li>a new pod waits for a volume that an old pod still uses
+ * </ul>
+ */
 public record Gate(State state, String reason) {
     private static final Duration LEAST_RUN = Duration.ofSeconds(30);
 

@@ -8,7 +8,12 @@ import io.kubepods.plugin.objects.Kubectl;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends a fix through the tool that has deployed the workload. */
+/**
+ * Sends a fix through the tool that has deployed the workload.
+ *
+ * <p>For Helm, it adds a kubectl command for emergencies. For Argo CD, Flux and operators there is no command, because they can revert a direct change.
+ * The plugin does not know the names of a chart's values, because Helm stores releases in Secrets.
+ */
 public final class DeployedFix {
     /** Helm 4 applies on the server, where kubectl becomes an owner of the field. It stays one until a forced apply sets another value. */
     private static final String CONFLICTS = "Helm 4 then needs --force-conflicts for later upgrades and rollbacks.";

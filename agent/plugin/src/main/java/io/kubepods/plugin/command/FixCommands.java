@@ -11,7 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the commands of a fix from its steps. */
+/**
+ * Writes the commands of a fix from its steps.
+ *
+ * <p>Commands are for a POSIX shell. They repeat the user's KUBECONFIG, context and {@code --as}, but never a token or password. A Job or a pod without
+ * an owner gets values, but no command.
+ */
 public final class FixCommands {
     private static final String RECREATE = "{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}";
     private static final String NO_SURGE =

@@ -25,7 +25,12 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Fetches the ends of a few logs: of containers that have failed, and of those that run but are not ready. */
+/**
+ * Fetches the ends of a few logs: of containers that have failed, and of those that run but are not ready.
+ *
+ * <p>It reads the last 2,000 lines with the user's own rights. With --no-logs, termination messages that come from the log (FallbackToLogsOnError) are
+ * hidden too. Other termination messages and the output of probes are always shown, with secrets hidden.
+ */
 final class LogCollector {
 
     /** Go prints the stacks of all goroutines after the cause. */

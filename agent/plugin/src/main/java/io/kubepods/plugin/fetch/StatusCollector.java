@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Fetches the pods and Events that {@code top} and {@code incidents} use for nodes without an agent. */
+/**
+ * Fetches the pods and Events that {@code top} and {@code incidents} use for nodes without an agent.
+ *
+ * <p>With -A, top and incidents read fewer Events, to spare the API server. They can then miss some problems and evidence.
+ */
 final class StatusCollector {
     private static final String LEFT_OUT =
             "-A leaves out the running pods of Windows and virtual nodes. Use -n or --no-agents.";

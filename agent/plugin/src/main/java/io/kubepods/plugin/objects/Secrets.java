@@ -4,7 +4,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Hides secrets in logs and messages. It knows them by the name before them or by their form, so it misses one in free text. */
+/**
+ * Hides secrets in logs and messages. It knows them by the name before them or by their form, so it misses one in free text.
+ *
+ * <p>It covers URLs, connection strings, JSON, YAML, Python dictionaries, headers and flags.
+ */
 public final class Secrets {
     private static final String HIDDEN = "***";
 

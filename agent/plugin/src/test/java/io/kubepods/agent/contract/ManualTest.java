@@ -44,7 +44,7 @@ class ManualTest {
     private static final Map<String, Set<String>> HELP = new ConcurrentHashMap<>();
     private static final JsonNode VALUES = YAMLMapper.shared().readTree(text("deploy/chart/values.yaml"));
     private static final String POMS = text("pom.xml") + text("agent/pom.xml") + text("agent/jar/pom.xml");
-    private static final String METRICS = text("docs/metrics.md");
+    private static final String METRICS = text("docs/reference/metrics.md");
 
     @Test
     void theManualNamesOnlyWhatExists() {

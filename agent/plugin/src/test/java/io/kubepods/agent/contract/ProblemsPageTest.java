@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Generates core/PROBLEMS.md from the checks. */
+/** Generates docs/reference/problems.md from the checks. */
 class ProblemsPageTest {
     private static final int COLUMNS = 140;
 
@@ -37,7 +37,7 @@ class ProblemsPageTest {
             - A **termination** is the exit of a container, or the eviction of a pod.
             - A **note** is a problem that needs no action now. It has no series and no Event.
             - An **incident** is one moment in which something was killed or terminated abnormally. An OOM incident can kill several processes.
-            - An **alert** is [a message](../deploy/rules/README.md) about a problem that lasts, or about an OOM kill or an eviction.
+            - An **alert** is [a message](../alerts.md) about a problem that lasts, or about an OOM kill or an eviction.
 
             A problem's severity, from 0 to 100, says how bad it is for one pod. An alert's severity says whether to wake the person on call. So a pod that is down has a critical
             problem, but its alert is a warning, because other replicas may still serve.
@@ -60,20 +60,17 @@ class ProblemsPageTest {
 
             Only throttling under the current CPU limit counts.
 
-            ## Accept a problem
+            ## Accepted problems
 
-            If a problem is intended, list its id in an annotation of the pod or of its template. It is then a note.
+            A problem that [the pod's annotation accepts](../alerts.md#accept-a-problem) is a note. The name of an alert, with or without `Kubepods`, accepts all problems that can open it.
+            So does the value of its label `alert`, such as `oom`. If that value is also a problem's id, the agent reads it as the id.
+            `throttled` also accepts `throttled_in_bursts` and `pod_throttled`.
 
-            ```yaml
-            metadata:
-              annotations:
-                kubepods-exporter/accept: throttled, memory_near_limit
-            ```
+            ## Problems as series
 
-            The name of an alert, such as `KubepodsThrottledTooLong` or `ThrottledTooLong`, accepts all problems that can open it. So does the value of its label `alert`, such as `oom`.
-            If that value is also a problem's id, the agent reads it as the id.
-            `throttled` also accepts `throttled_in_bursts` and `pod_throttled`. Other problems stay: if accepted OOM kills lead to
-            CrashLoopBackOff, the pod still gets `not_running`. An accepted problem does not alert. Accepted terminations are still counted and logged.
+            The label `severity` of `kubepods_container_problem` can change while the problem lasts.
+            A new termination appears in the next scrape. A network problem appears within two minutes, and any other problem within one minute.
+            A problem stays for two minutes after it was last found, so that its series does not flap. The series of a termination lasts for an hour, or for ten minutes if its pod was deleted.
             """;
 
     @Test
@@ -89,7 +86,7 @@ class ProblemsPageTest {
         groups.put("What only the plugin finds", PluginCatalogue.KINDS);
         StringBuilder sections = new StringBuilder();
         groups.forEach((title, group) -> sections.append(section(title, group.stream())));
-        GoldenFile.check(Repository.path("core/PROBLEMS.md"), HEAD + sections);
+        GoldenFile.check(Repository.path("docs/reference/problems.md"), HEAD + sections);
     }
 
     private static String section(String title, Stream<Check.Kind> kinds) {

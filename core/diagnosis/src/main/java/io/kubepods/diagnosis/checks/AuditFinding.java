@@ -10,7 +10,7 @@ import io.kubepods.measure.audit.Finding;
 public record AuditFinding(Finding finding) implements Check {
     private static final int IN_KERNEL = 5;
 
-    /** @param details for core/PROBLEMS.md */
+    /** @param details for docs/reference/problems.md */
     private record Words(int severity, String title, String evidence, String fix, String details) {}
 
     @Override

@@ -14,6 +14,7 @@ import io.kubepods.measure.node.Measurements;
 import java.util.ArrayList;
 import java.util.List;
 
+/** The kernel does not say which disk a task waits for. So if NFS is slow, this may wrongly blame a local disk. */
 public final class IoWait implements Check {
     public static final Result NO_PRESSURE =
             Result.unknown("waits for CPU, memory and I/O", "the kernel has no pressure files");

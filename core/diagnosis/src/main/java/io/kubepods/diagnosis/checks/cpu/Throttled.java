@@ -39,7 +39,7 @@ public final class Throttled implements Check {
                         "The container used up its own CPU limit in at least 5 % of the periods of the last minute, and waited for at least 0.6 s."
                                 + " The problem is a warning if 3 of the last 15 minutes each had a delay of 150 ms (`--throttle.delay-threshold`), or if the container never catches up. Five delays of 600 ms (four times the threshold) within an hour also cause a warning. The container's first five minutes do not count. Throttling is also ignored while the container catches up after waiting for neighbours. A Job gets a warning only if throttling also makes it take 25 % longer.",
                         "Raise `limits.cpu` if this is a warning. Or let the program run fewer threads at once."
-                                + " If its only work is an exec probe, make that cheaper or rarer. [More remedies](../docs/numbers.md#remedies).",
+                                + " If its only work is an exec probe, make that cheaper or rarer. [More remedies](../runbooks.md#remedies).",
                         Set.of(ListenOverflows.class))
                 .with(Trait.SLOWS_PROGRAM, Trait.STEADY_THROTTLING)
                 .alerts(LimitDelay.TRIGGER);

@@ -30,7 +30,7 @@ public final class CpuHog implements Check {
         return new Kind(
                         ID,
                         Scope.POD,
-                        "Other pods wait for CPUs, and this pod's workload is [the culprit](../deploy/rules/README.md#kubepodsnodecpucontention)."
+                        "Other pods wait for CPUs, and this pod's workload is [the culprit](../runbooks.md#kubepodsnodecpucontention)."
                                 + " Its work is not urgent, and it uses far more CPU than it requests.",
                         "Give it a CPU limit, and accept `throttled`. If clients do wait for it, set no limit, and accept `cpu_hog`.",
                         Set.of(CpuContention.class, Throttled.class, ThrottledInBursts.class, PodThrottled.class))

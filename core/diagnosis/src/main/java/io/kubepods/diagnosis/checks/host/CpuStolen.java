@@ -16,7 +16,11 @@ import io.kubepods.measure.host.Host;
 import io.kubepods.measure.node.Measurements;
 import java.util.Set;
 
-/** A task counts as running while its CPU is stolen, so a container can be slow without any pressure. */
+/**
+ * A task counts as running while its CPU is stolen, so a container can be slow without any pressure.
+ *
+ * <p>Steal time comes from /proc/stat. Some hypervisors do not report it.
+ */
 public final class CpuStolen implements Check {
     private static final String ID = "cpu_stolen";
 

@@ -31,7 +31,7 @@ public final class MemoryGrows implements Check {
         return new Kind(
                         ID,
                         Scope.RUNNING_CONTAINER,
-                        "The container's memory that cannot be reclaimed [grows steadily](../docs/numbers.md#memory-that-grows), and at this rate reaches the limit of"
+                        "The container's memory that cannot be reclaimed [grows steadily](../numbers.md#leaks), and at this rate reaches the limit of"
                                 + " the container, the pod or the node. It is only a note if the limit is far away, the growth may be a warm-up, or a program option should stop the growth.",
                         "Look for a leak, or for a cache without a bound. A higher limit only delays the kill.",
                         Set.of(MemoryNearLimit.class, PodMemoryNearLimit.class))

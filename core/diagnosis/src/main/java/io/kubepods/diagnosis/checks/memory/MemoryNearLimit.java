@@ -41,7 +41,7 @@ public final class MemoryNearLimit implements Check {
                         ID,
                         Scope.RUNNING_CONTAINER,
                         "The container's memory is at 90 % of its limit, not counting the page cache and slab that the kernel can free. An OOM kill is close."
-                                + " These 90 % are 5 percentage points below [the alert's threshold](../docs/tasks.md#change-a-threshold), and change with it."
+                                + " These 90 % are 5 percentage points below [the alert's threshold](../alerts.md#change-a-threshold), and change with it."
                                 + " It is a note if an option of the program, such as `-Xmx` or `GOMEMLIMIT`, should keep it below the limit. If the working set is high but mostly cache, there is only a note that says so.",
                         "Raise `limits.memory`, or let the program use less.")
                 .alerts(TRIGGER);

@@ -29,7 +29,7 @@ public final class StorageNearLimit implements Check {
         return new Kind(
                         "storage_near_limit",
                         Scope.POD,
-                        "The pod uses 90 % of a limit at which the kubelet evicts it, or its use [grows steadily](../docs/numbers.md#memory-that-grows) and will soon reach such a limit. The limits are `limits.ephemeral-storage` of a container, their sum for the pod, and the `sizeLimit` of an emptyDir. This check"
+                        "The pod uses 90 % of a limit at which the kubelet evicts it, or its use [grows steadily](../numbers.md#leaks) and will soon reach such a limit. The limits are `limits.ephemeral-storage` of a container, their sum for the pod, and the `sizeLimit` of an emptyDir. This check"
                                 + " needs `--kubelet.stats`.",
                         "Let it write less or delete old files, or raise the limit.")
                 .alerts(Trigger.afterMinutes(Alert.PROBLEM, 1));
