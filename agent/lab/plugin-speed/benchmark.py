@@ -1,6 +1,7 @@
 """benchmark.py OTHER_CHECKOUT [PODS]: times the plugin beside another built checkout and kubectl.
 
 Needs etcd, kube-apiserver, kubectl and openssl in the PATH. The default of 30,000 pods takes 5 GB of memory.
+For these pods and without agents, `top -A` took 11 CPU seconds and 118 MiB, and `explain -A` took 19 CPU seconds and 139 MiB.
 """
 
 import json

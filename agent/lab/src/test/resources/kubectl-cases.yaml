@@ -40,6 +40,7 @@ cases:
   the boolean yes: {cluster: "server: '$URL', insecure-skip-tls-verify: yes", expect: lists}
   the boolean Off: {cluster: "server: '$URL', insecure-skip-tls-verify: Off", expect: fails}
   nulls: {cluster: "$TRUSTED, proxy-url: ~, tls-server-name: Null, extensions: NULL", user: "token: t, as: , exec: ~", expect: lists}
+  a no-break space after a key: {files: {.kube/config: "$CONTEXT\n$CLUSTERS\nusers:\n- name: u\n  user:\n    token:\u00a0t\n"}, expect: fails, says: plain space}
   one merge key: {files: {.kube/config: "base: &base {$TRUSTED}\n$CONFIG"}, cluster: "<<: *base", expect: lists}
   many aliases:
     files: {.kube/config: "a: &a [x]\nb: [*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a,*a]\n$CONFIG"}

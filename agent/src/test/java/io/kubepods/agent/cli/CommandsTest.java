@@ -170,6 +170,13 @@ class CommandsTest {
         complains("Unknown option: '--xyz'. See --help.", Map.of(), "--xyz");
     }
 
+    @Test
+    void anEmptyValueTurnsNoProtectionOff() {
+        for (String flag : List.of("--web.private-reports", "--web.kubernetes-auth")) {
+            complains(flag + " has an empty value. Set it to true or false. See --help.", Map.of(), node(), flag + "=");
+        }
+    }
+
     /** The files of {@code docker --env-file} keep quotes, and the carriage returns of Windows. */
     @Test
     void refusesASwitchWithQuotesOrSpaces() {

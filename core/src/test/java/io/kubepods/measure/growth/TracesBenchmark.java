@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Replays the memory of public services. docs/benchmarks.md has the sources and the results. {@code -Dtraces=FOLDER} must have google.csv.gz and
  * nezha.csv.gz, with one {@link PublicTrace} on each line.
+ *
+ * <p>For lower limits, it imitates the queries that {@code advise} sends to Prometheus.
  */
 class TracesBenchmark {
     private static final int MINUTE = 60;

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
  *       profile.
  *   <li>{@code benchmark.jvm} adds JVM options, and {@code benchmark.awake=false} leaves out {@link AwakeCpus}.
  * </ul>
+ *
+ * <p>docs/benchmarks.md has the main results. With churn, the agent wrote 0.5 MiB of state to disk each minute.
  */
 class NodeBenchmark {
     private static final int MINUTES = Integer.getInteger("benchmark.minutes", 15);

@@ -62,7 +62,7 @@ class VictoriaMetricsLiveTest {
                         new RunningAlertmanager(directory, RunningAlertmanager.STACK, "0s", "1s", "4h")) {
             server.await("vector(1)", 1);
             store(server, """
-        kubepods_alert{alert="oom",cause="inner_limit",%1$s} 1 %2$d
+        kubepods_alert{alert="oom",cause="inner_limit",pod="web-0",%1$s} 1 %2$d
         kubepods_alert_memory_part_bytes{alert="oom",part="shmem",%1$s} 5905580032 %2$d
         kubepods_alert_recommended_cores{alert="throttled",setting="limits.cpu",limit="6",%1$s} +Inf %2$d
         kubepods_alert{alert="pod_down",%1$s} 1 %2$d
@@ -76,7 +76,7 @@ class VictoriaMetricsLiveTest {
             ruler = alertmanager.startVmalert(directory, Rules.WORKLOADS, server.url(), 1);
             Map<String, String> missing = new HashMap<>(Map.of(
                     "KubepodsOom",
-                    "at a memory limit (inner_limit). Tmpfs or shared memory held 5.5GiB. Run:",
+                    "at a memory limit (inner_limit). One of the pods is web-0. Tmpfs or shared memory held 5.5GiB. Run:",
                     "KubepodsThrottledTooLong",
                     "so add replicas",
                     "KubepodsPodDown",

@@ -118,9 +118,16 @@ public final class KubeconfigFiles {
                 .orElse("");
     }
 
-    Optional<Entry> find(String kind, String name) {
+    Optional<Entry> find(String kind, String name) throws IOException {
         for (Map.Entry<Path, JsonNode> file : files.entrySet()) {
             JsonNode found = KubernetesJson.find(file.getValue(), kind + "s", "name", name);
+            if (!text(found, kind).isEmpty()) { // or the user would silently have no credentials
+                throw invalid(
+                        List.of(file.getKey()),
+                        "the " + kind + " " + name
+                                + " is a text instead of settings. Put a plain space after each colon",
+                        null);
+            }
             if (found.isObject()) {
                 return Optional.of(new Entry(
                         file.getKey(),

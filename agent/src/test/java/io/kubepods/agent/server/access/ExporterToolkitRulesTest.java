@@ -68,8 +68,8 @@ class ExporterToolkitRulesTest {
             tls_server_config: {SERVER, client_auth_type: RequireClientCert, client_ca_file: DIR/self-signed.crt} | so set RequireAndVerifyClientCert
             tls_server_config: {SERVER, client_auth_type: RequireAnyClientCert, client_ca_file: DIR/self-signed.crt} | so set RequireAndVerifyClientCert
             tls_server_config: {SERVER, client_auth_type: RequestClientCert, client_ca_file: DIR/self-signed.crt} | so set RequireAndVerifyClientCert
-            tls_server_config: {SERVER, client_auth_type: RequireAndVerifyClientCert} | so set client_ca_file or client_allowed_sans
-            tls_server_config: {SERVER, client_auth_type: VerifyClientCertIfGiven} | so set client_ca_file or client_allowed_sans
+            tls_server_config: {SERVER, client_auth_type: RequireAndVerifyClientCert} | so set client_ca_file, or client_allowed_sans if a public authority signs your clients
+            tls_server_config: {SERVER, client_auth_type: VerifyClientCertIfGiven} | so set client_ca_file, or client_allowed_sans if a public authority signs your clients
             tls_server_config: {SERVER, client_auth_type: VerifyClientCertIfGiven, client_ca_file: DIR/none} | does not exist
             tls_server_config: {SERVER, cipher_suites: [TLS_AES_128_GCM_SHA2048]} | no cipher suite
             tls_server_config: {SERVER, curve_preferences: [CurveP257]}          | but found CurveP257
