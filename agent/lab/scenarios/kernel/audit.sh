@@ -76,7 +76,7 @@ drift() {
   expire_readings
   get agent /metrics >/dev/null
   expire_readings
-  get agent /metrics | sed -n 's/^kubepods_\(container\|pod\|slice\)_drift{\(.*\)} 1.0\r*$/\1 \2/p' | tr '\n' ' '
+  get agent /metrics | sed -n 's/^kubepods_\(container\|pod\|slice\)_drift{\(.*\),workload=.*} 1.0\r*$/\1 \2/p' | tr '\n' ' '
 }
 
 has_drift() { [[ $(drift) ]]; }

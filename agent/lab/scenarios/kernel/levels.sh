@@ -58,6 +58,8 @@ container() {
   local level=$1 number=$2 manifest args=() env=() line name="" user volume pod scope namespaces
   manifest=$(<"$guest/../../../../deploy/manifests/$level.yaml")
   manifest=${manifest##*kind: DaemonSet}
+  local before=${manifest% containers:*}
+  manifest=${manifest#"$before"}
   while read -r line; do
     [[ $line != "- --"* ]] || args+=("${line#- }")
     [[ $line != "- name: "* ]] || name=${line#- name: }
@@ -67,7 +69,7 @@ container() {
   [[ $manifest == *"readOnlyRootFilesystem: true"* ]] || exit 1
   volume=$state/$level.volume
   mkdir $volume # for a hostPath, the kubelet creates a directory that only root can write to
-  [[ $manifest != *emptyDir:* ]] || chmod 777 $volume
+  [[ $before != *ChangeOwner* ]] || chown "$user" $volume # as the init container does
   namespaces=(--mount --uts --ipc --net)
   [[ $manifest == *"hostPID: true"* ]] || namespaces+=(--pid --fork)
   privileged=
@@ -86,7 +88,7 @@ container() {
   put "$scope" memory.max=256M
   bash -c 'echo 0 >"/sys/fs/cgroup/$1/cgroup.procs"; shift; exec "$@"' shim "$scope" \
     unshare "${namespaces[@]}" bash -c 'first "$@"' first "$level" "$user" "$volume" \
-    env "${env[@]}" "${java[@]}" "${args[@]}" >$level.log 2>&1 &
+    env "${env[@]}" "${java[@]}" "${args[@]}" --metrics.profile=full >$level.log 2>&1 &
   containers[$level]=$!
 }
 

@@ -78,7 +78,7 @@ agent=$!
 
 becomes() { kubectl -n lab wait --for="$1" "${@:2}" --timeout=1h >/dev/null; }
 await becomes condition=Ready pods --all
-is_named() { metric "kubepods_container_memory_usage_bytes\{container=\"main\",namespace=\"lab\",pod=\"$1\"\}"; }
+is_named() { metric "kubepods_container_memory_usage_bytes\{container=\"main\",namespace=\"lab\",pod=\"$1\","; }
 await is_named guaranteed
 knows_node() { get /metrics/cadvisor | grep -q '^machine_cpu_cores'; } # a busy API server may answer only the second request
 await knows_node
@@ -121,7 +121,7 @@ await kubectl -n lab patch pod guaranteed --subresource resize --patch \
 await kubectl -n lab delete pod busy --wait=false --ignore-not-found >/dev/null
 is_deleted() { ! metric 'kubepods_pod_cpu_usage_seconds_total\{.*pod="busy"'; }
 await becomes jsonpath='{.status.containerStatuses[0].resources.limits.cpu}'=300m pod/guaranteed
-await metric 'kubepods_container_cpu_limit_cores\{container="main",namespace="lab",pod="guaranteed"\} 0.3$'
+await metric 'kubepods_container_cpu_limit_cores\{container="main",namespace="lab",pod="guaranteed",.*\} 0.3$'
 await is_deleted
 capture changed
 
@@ -130,8 +130,8 @@ await becomes jsonpath='{.status.containerStatuses[0].restartCount}'=2 pod/hungr
 await becomes condition=Ready pod/hungry
 await has_told_twice
 await metric 'kubepods_container_oom_last_timestamp_seconds\{cause="inner_limit",container="runner",namespace="lab",pod="nested"'
-await metric 'kubepods_pod_threads\{namespace="lab",pod="threads"\} 5[67]'
-await metric 'kubepods_container_cpu_throttle_ratio_by_pod\{container="b",namespace="lab",pod="crowded"\} (0\.[5-9]|1)'
+await metric 'kubepods_pod_threads\{namespace="lab",pod="threads",.*\} 5[67]'
+await metric 'kubepods_container_cpu_throttle_ratio_by_pod\{container="b",namespace="lab",pod="crowded",.*\} (0\.[5-9]|1)'
 capture killed
 uid=$(kubectl -n lab get pod hungry -o jsonpath='{.metadata.uid}')
 awk '$1 == "oom_kill" {print $2}' $kubepods/*/*"${uid##*-}"*/memory.events >"$out/killed/kernel"

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class KernelLabAuditLiveTest {
     private static final int CONTAINERS = 13;
     private static final Pattern RANK = Pattern.compile(
-            "kubepods_container_oom_rank\\{container=\"([^\"]*)\",namespace=\"audit\",pod=\"([^\"]*)\"} (\\d+)\\.0");
+            "kubepods_container_oom_rank\\{container=\"([^\"]*)\",namespace=\"audit\",pod=\"([^\"]*)\",workload=.*} (\\d+)\\.0");
 
     /** The containers' names, by the character that each id consists of. */
     private static final Map<String, String> IDS = Map.ofEntries(

@@ -3,6 +3,7 @@ package io.kubepods.lab.kernel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,9 @@ final class KernelLabExposition {
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
     private static final Pattern SAMPLE = Pattern.compile("([a-zA-Z_:][\\w:]*)(?:\\{(.*)})? (\\S+)");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"(,|$)");
+
+    /** The tests know a series by its pod. WorkloadLabelsTest checks these labels. */
+    private static final Set<String> WORKLOAD = Set.of("workload", "workload_kind");
 
     /** Values by {@link #series}. */
     private final Map<String, Double> values = new TreeMap<>();
@@ -67,7 +71,8 @@ final class KernelLabExposition {
         while (label.find()) {
             labels.put(label.group(1), label.group(2));
         }
-        if (values.put(series(name, labels), Double.valueOf(matcher.group(3))) != null) {
+        labels.keySet().removeAll(WORKLOAD);
+        if (values.put(series(name, labels), Double.valueOf(matcher.group(3).replace("Inf", "Infinity"))) != null) {
             complaints.add("comes twice: " + line);
         }
         if (name.startsWith("kubepods_")) {

@@ -2,6 +2,7 @@ package io.kubepods.lab.node;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,7 +46,11 @@ record NodeLabSeries(String name, Map<String, String> labels) {
             while (label.find()) {
                 labels.put(label.group(1), label.group(2));
             }
-            if (series.put(new NodeLabSeries(sample.group(1), labels), Double.valueOf(sample.group(3))) != null) {
+            labels.keySet().removeAll(Set.of("workload", "workload_kind")); // the kubelet's series have none
+            if (series.put(
+                            new NodeLabSeries(sample.group(1), labels),
+                            Double.valueOf(sample.group(3).replace("Inf", "Infinity")))
+                    != null) {
                 throw new AssertionError("comes twice: " + line);
             }
         });
