@@ -55,11 +55,11 @@ export -f first
 
 # container LEVEL: starts the container in its own pod, which has no name.
 container() {
-  local level=$1 number=$2 manifest args=() env=() line name="" user volume pod scope namespaces
+  local level=$1 number=$2 manifest pod_spec args=() env=() line name="" user volume pod scope namespaces
   manifest=$(<"$guest/../../../../deploy/manifests/$level.yaml")
   manifest=${manifest##*kind: DaemonSet}
-  local before=${manifest% containers:*}
-  manifest=${manifest#"$before"}
+  pod_spec=${manifest% containers:*} # with the init container
+  manifest=${manifest#"$pod_spec"}
   while read -r line; do
     [[ $line != "- --"* ]] || args+=("${line#- }")
     [[ $line != "- name: "* ]] || name=${line#- name: }
@@ -69,9 +69,9 @@ container() {
   [[ $manifest == *"readOnlyRootFilesystem: true"* ]] || exit 1
   volume=$state/$level.volume
   mkdir $volume # for a hostPath, the kubelet creates a directory that only root can write to
-  [[ $before != *ChangeOwner* ]] || chown "$user" $volume # as the init container does
+  [[ $pod_spec != *ChangeOwner* ]] || chown "$user" $volume # as the init container does
   namespaces=(--mount --uts --ipc --net)
-  [[ $manifest == *"hostPID: true"* ]] || namespaces+=(--pid --fork)
+  [[ $pod_spec == *"hostPID: true"* ]] || namespaces+=(--pid --fork)
   privileged=
   if [[ $manifest == *"privileged: true"* ]]; then
     privileged=yes

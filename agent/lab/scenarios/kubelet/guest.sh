@@ -73,7 +73,7 @@ for configuration in /host/etc/java-*; do ln -sfn "$configuration" /etc/; done
 may_list() { kubectl auth can-i list pods --as=system:serviceaccount:kubepods-exporter:kubepods-exporter -q; }
 await may_list
 env -u KUBECONFIG NODE_NAME="$node" KUBERNETES_SERVICE_HOST="${server%:*}" KUBERNETES_SERVICE_PORT="${server##*:}" "${env[@]}" \
-  "$java_home/bin/java" -XX:TieredStopAtLevel=1 -jar "$share/kubepods-exporter.jar" "${args[@]}" >"$out/agent.log" 2>&1 &
+  "$java_home/bin/java" -XX:TieredStopAtLevel=1 -jar "$share/kubepods-exporter.jar" "${args[@]}" --metrics.profile=full >"$out/agent.log" 2>&1 &
 agent=$!
 
 becomes() { kubectl -n lab wait --for="$1" "${@:2}" --timeout=1h >/dev/null; }

@@ -17,6 +17,7 @@ groups:
       runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsthrottleratiohigh
 
   # The range is longer than Alertmanager's default group_interval of 5m. Otherwise the alert could end before it is sent.
+  # On VictoriaMetrics, it can fire again for an old kill after an agent was down for eight minutes.
   - alert: KubepodsOomKill
     expr: increase(kubepods_ooms_total[6m]) > 0
     labels: {severity: warning}

@@ -225,8 +225,10 @@ class SmallHeapTest {
         private Names() {}
 
         public static void main(String[] arguments) throws Exception {
-            Path small = Path.of(arguments[0] + ".small");
-            Files.writeString(small, "{kind: Pod, metadata: {name: a, namespace: b, uid: c}}");
+            Path small = Path.of(arguments[0].replaceFirst("\\.\\w+$", ".small$0"));
+            Files.writeString(
+                    small,
+                    "{\"kind\": \"Pod\", \"metadata\": {\"name\": \"a\", \"namespace\": \"b\", \"uid\": \"c\"}}");
             PodsFile pods = new PodsFile(small, arguments[0].contains("many") ? "" : "n7", Set.of());
             Files.move(Path.of(arguments[0]), small, StandardCopyOption.REPLACE_EXISTING);
             pods.refresh();

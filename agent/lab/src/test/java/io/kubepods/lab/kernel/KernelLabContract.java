@@ -11,8 +11,6 @@ import java.util.TreeMap;
  */
 final class KernelLabContract {
     private static final List<String> EVENTS = List.of("low", "high", "max", "oom", "oom_kill", "oom_group_kill");
-    private static final List<String> CAUSES =
-            List.of("inner_limit", "container_limit", "pod_limit", "qos_limit", "node_allocatable", "node", "unknown");
     private static final List<String> STAT_BYTES = List.of(
             "anon",
             "file",
@@ -128,9 +126,6 @@ final class KernelLabContract {
             return;
         }
         put(c, prefix + "kills_total", OptionalDouble.of(kills));
-        for (String cause : CAUSES) {
-            put(c, prefix + "incidents_total", "cause", cause, OptionalDouble.of(0));
-        }
     }
 
     private void cpu(KernelLabCgroup c) {
