@@ -27,6 +27,10 @@ final class FiringDemo {
 
     static JsonNode awaitAlerts(RunningPrometheus prometheus) throws Exception {
         prometheus.await("1", "count(ALERTS{alertstate='firing'}) >= bool 11");
-        return JsonMapper.shared().readTree(prometheus.get("/api/v1/alerts")).at("/data/alerts");
+        // On a busy machine, one late scrape makes KubepodsAgentDown pending.
+        return JsonMapper.shared()
+                .readTree(prometheus.get("/api/v1/alerts"))
+                .withArray("/data/alerts")
+                .removeIf(alert -> !alert.path("state").asString().equals("firing"));
     }
 }
