@@ -11,7 +11,9 @@ burstable=kubepods.slice/kubepods-burstable.slice
 mkdir -p /sys/fs/cgroup/$burstable /sys/fs/cgroup/agent $state/names
 inner kubepods.slice $burstable
 # By default, a full collection may leave dead space, which a histogram counts as arrays of int.
-java=("${java[0]}" -Xms16m -Xmx25m -Xmn8m -Xss512k -XX:MarkSweepDeadRatio=0 "${java[@]:1}")
+# The whole heap is resident from the start, so the anonymous memory grows only by what is outside it.
+java=("${java[0]}" -Xms25m -Xmx25m -XX:+AlwaysPreTouch -Xmn8m -Xss512k -XX:MarkSweepDeadRatio=0 "${java[@]:1}")
+export MALLOC_ARENA_MAX=1 # as in the image
 cp "$pods_file" $state/names/pods.json
 pods_file=$state/names/pods.json
 

@@ -23,7 +23,7 @@ public final class MemoryPeak {
     /** In millionths of the limit. */
     private final RecentPeak unreclaimableShares = new RecentPeak();
 
-    /** Null before the first value. */
+    /** Null before the first value, and after the end. */
     private @Nullable MemoryHistory history;
 
     private long firstAt;
@@ -91,6 +91,11 @@ public final class MemoryPeak {
     /** The working sets with their spikes; null before the first value. Only for a graph, because a check would take a spike for a leak. */
     public @Nullable MemoryHistory history() {
         return history;
+    }
+
+    /** Call when the container has ended. Its peaks still count, but its graph is gone. */
+    public void forgetHistory() {
+        history = null;
     }
 
     /** In bytes; {@link Value#ABSENT} if no value is recent. */

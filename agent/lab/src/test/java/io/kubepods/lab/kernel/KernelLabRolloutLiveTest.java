@@ -24,7 +24,8 @@ class KernelLabRolloutLiveTest {
     /** Allowance for the classes and compiled code of these minutes. */
     private static final double HEAP_BYTES = 1_500_000;
 
-    private static final double ANONYMOUS_KIB = 16_384;
+    /** Outside the heap. Compiled code takes about 6 MiB of it. */
+    private static final double ANONYMOUS_KIB = 8_192;
 
     private static KernelLab lab;
     private static KernelLabDump held;
