@@ -111,7 +111,7 @@ final class AlertTable {
     private static String onePod(String alerts, String range) {
         return lookUp(
                 "topk(1, %s)",
-                "kubepods_alert{" + alerts + ", ",
+                "kubepods_alert{" + alerts + ", pod!=\"\", ",
                 List.of("cause", "resource"),
                 range,
                 "One of the pods is {{ .Labels.pod }}{{ with .Labels.node }} on node {{ . }}{{ end }}.");
