@@ -60,7 +60,8 @@ class KubepodsExporterJarIT {
     @Test
     @Tag("stress")
     void theDemoServesEveryFamily() throws Exception {
-        try (RunningJar demo = RunningJar.startWith("-Dkubepods.advice.seconds=10", "--demo")) {
+        try (RunningJar demo =
+                RunningJar.startWith("-Dkubepods.advice.seconds=10", "--demo", "--kube.pod-labels=app")) {
             Wait.until("every family", () -> missing(demo).isEmpty()); // throttling needs a second tick
             assertEquals(2, demo.log().size(), () -> "two lines and no warning of the JVM's: " + demo.log());
             assertTrue(demo.log().get(0).contains("Simulating"), demo.log()::toString);

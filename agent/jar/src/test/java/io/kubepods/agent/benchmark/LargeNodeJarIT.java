@@ -96,8 +96,8 @@ class LargeNodeJarIT {
         while ((family = Metrics.MetricFamily.parseDelimitedFrom(body)) != null) {
             if (family.getName().equals(name)) {
                 count += family.getMetricList().stream()
-                        .flatMap(metric -> metric.getLabelList().stream())
-                        .filter(label -> label.getValue().startsWith(prefix))
+                        .filter(metric -> metric.getLabelList().stream()
+                                .anyMatch(label -> label.getValue().startsWith(prefix)))
                         .count();
             }
         }
