@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
@@ -93,6 +94,7 @@ class WorkloadLabelsTest {
 
     @Test
     void anOrphanedPodNeverHasTwoWorkloads() throws IOException {
+        node.pass(90); // both scrapers of a pair have the kill
         Set<String> before = scrape().getOrDefault("StatefulSet/api", Set.of());
         pod.orphan();
 
@@ -101,5 +103,35 @@ class WorkloadLabelsTest {
             assertAllHave("Pod/api-0", "kubepods_container_terminations_total", "kubepods_ooms_total");
         }
         assertEquals(before, scrape().get("Pod/api-0"));
+    }
+
+    @Test
+    void anOrphanedPodKeepsANewKillUntilEachScraperHasIt() throws IOException {
+        pod.oomKill();
+        node.pass(3);
+        assertEquals(Map.of("api", 2.0), ooms());
+        pod.orphan();
+
+        node.pass(60);
+        assertEquals(Map.of("api", 2.0, "api-0", 0.0), ooms());
+        node.pass(45);
+        assertEquals(Map.of("api-0", 0.0), ooms());
+    }
+
+    private Map<String, Double> ooms() throws IOException {
+        return Exposition.of(node.scrapeNow(), "kubepods_ooms_total").stream()
+                .collect(Collectors.toMap(each -> each.label("workload"), Sample::value));
+    }
+
+    @Test
+    void aKillHasItsWorkloadIfANewAgentHasNoApiServer() throws IOException {
+        node.agent.stop();
+        node.setApiUp(false);
+        node.startAgent();
+        node.pass(5);
+        pod.killProcess();
+        node.pass(180);
+
+        assertEquals(Map.of("api", 2.0), ooms());
     }
 }
