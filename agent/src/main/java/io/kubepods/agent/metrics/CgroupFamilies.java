@@ -30,6 +30,9 @@ import java.util.function.ToLongFunction;
  */
 final class CgroupFamilies<T> extends Families<T> {
     static final String POD_SPEC = "the pod's spec in two scrapes in a row";
+    static final String WORST_TICK =
+            "Highest share of throttled periods in a single tick (1 s by default) of the last minute."
+                    + " Ticks with fewer than 30 % of the possible periods are ignored.";
 
     private static final double MICROS_PER_SECOND = 1e6;
 
@@ -126,9 +129,6 @@ final class CgroupFamilies<T> extends Families<T> {
         // kubepods_container_cpu_burst_seconds_total, kubepods_pod_cpu_burst_seconds_total
         add(prefix + "cpu_burst_seconds_total", counter(limit, cpuStat, CpuStat.BURST_USEC))
                 .help("CPU time that SUBJECT used above its quota as burst (cpu.stat burst_usec).");
-        // kubepods_container_cpu_limit_cores, kubepods_pod_cpu_limit_cores
-        add(prefix + "cpu_limit_cores", state -> limit.apply(state).cores())
-                .help("CPU limit of SUBJECT: quota divided by period (cpu.max).");
         // kubepods_container_cpu_limit_period_seconds, kubepods_pod_cpu_limit_period_seconds
         add(
                         prefix + "cpu_limit_period_seconds",
@@ -139,7 +139,7 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     /**
-     * Throttling in the last minute.
+     * The length of pauses in the last minute, and the histogram of ratios.
      *
      * @param limit the subject's own limit; without it there are no ratios of periods
      * @param anyLimit the limit of the subject or any ancestor; without it nothing can be throttled
@@ -147,18 +147,6 @@ final class CgroupFamilies<T> extends Families<T> {
      */
     void throttle(
             Function<T, CpuMax> limit, ToDoubleFunction<T> anyLimit, String whose, Function<T, ThrottleWindow> window) {
-        // kubepods_container_cpu_throttle_ratio, kubepods_pod_cpu_throttle_ratio
-        add(
-                        prefix + "cpu_throttle_ratio",
-                        ifLimited(limit, state -> window.apply(state).ratio()))
-                .help("Share of periods in the last minute at whose end SUBJECT was throttled by its own quota, 0"
-                        + " to 1. No series with fewer than 10 periods.");
-        // kubepods_container_cpu_throttle_ratio_max, kubepods_pod_cpu_throttle_ratio_max
-        add(
-                        prefix + "cpu_throttle_ratio_max",
-                        ifLimited(limit, state -> window.apply(state).worst()))
-                .help("Highest share of throttled periods in a single tick (1 s by default) of the last minute."
-                        + " Ticks with fewer than 30 % of the possible periods are ignored.");
         // kubepods_container_cpu_throttle_wait_seconds, kubepods_pod_cpu_throttle_wait_seconds
         add(
                         prefix + "cpu_throttle_wait_seconds",
@@ -233,7 +221,7 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     void memoryLimit(ToLongFunction<T> limit) {
-        // kubepods_container_memory_limit_bytes, kubepods_pod_memory_limit_bytes, kubepods_slice_memory_limit_bytes
+        // kubepods_pod_memory_limit_bytes, kubepods_slice_memory_limit_bytes
         add(prefix + "memory_limit_bytes", state -> MetricUnits.limit(limit.applyAsLong(state)))
                 .help("Memory limit of SUBJECT (memory.max).");
     }

@@ -93,6 +93,17 @@ class DelayInOverloadTest {
     }
 
     @Test
+    void aWorkerWithAMetricsPortHasNoneIfItAcceptsThrottling() throws IOException {
+        TestPod worker = afterItsStart(node.run("shop", "worker-0").withPort());
+        worker.throttle(10_000);
+        expectAfter(100, OVERLOADED);
+
+        worker.accept("throttled");
+        node.pass(1);
+        assertEquals(List.of(), delays());
+    }
+
+    @Test
     void aSlowStartHasNone() throws IOException {
         node.pass(2);
         node.run("shop", "api-0").withPort().throttle(2_900);

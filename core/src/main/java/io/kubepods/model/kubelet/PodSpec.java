@@ -83,6 +83,12 @@ public record PodSpec(
         return resources == null ? Resources.NONE : resources;
     }
 
+    /** True if the pod has a CPU limit and this container has none. The kubelet then gives the container the pod's quota. */
+    public boolean inheritsCpuLimit(String name) {
+        return podLevel().limits().hasCpu()
+                && !container(name).resources().limits().hasCpu();
+    }
+
     /**
      * True if the spec limits the memory of this container, and not only that of the whole pod. The kubelet gives the pod's limit to each
      * container without one (getMemoryLimit of kuberuntime_container_linux.go, 1.34 to 1.36).
@@ -115,6 +121,11 @@ public record PodSpec(
     /** False for init containers, sidecars and unknown names. */
     public boolean isMain(String container) {
         return containers.stream().anyMatch(each -> each.name().equals(container));
+    }
+
+    /** True for an init container that is not a sidecar. */
+    public boolean runsOnce(String container) {
+        return initContainers.stream().anyMatch(each -> each.name().equals(container) && !each.sidecar());
     }
 
     public Builder toBuilder() {

@@ -34,6 +34,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param estimate the gauge of the delay by a limit; NaN without a series
  * @param contentionEstimate the gauge of the delay by other work
+ * @param delayedShare the rate of the delayed time
  * @param hasWarned true if a warning was exported at any time
  * @param advisedMillis the recommended CPU limit; the request in a run with a neighbour
  * @param alerts those that have opened and are not muted, by their name and workload
@@ -42,6 +43,7 @@ record Judgement(
         Run run,
         double estimate,
         double contentionEstimate,
+        double delayedShare,
         boolean hasWarned,
         List<Problem> problems,
         long advisedMillis,
@@ -57,6 +59,10 @@ record Judgement(
     boolean isWithinFactorOfTwo() {
         double seconds = run.hasNeighbour() ? contentionEstimate : estimate;
         return seconds >= run.delay() / 2 && seconds <= 2 * run.delay();
+    }
+
+    boolean isShareWithinFactorOfTwo() {
+        return delayedShare >= run.delayedShare() / 2 && delayedShare <= 2 * run.delayedShare();
     }
 
     boolean warns() {
@@ -107,7 +113,8 @@ record Judgement(
                 })
                 .build(Fixtures.pods(node.root))) {
             Map<String, AlertLabels> alerts = new TreeMap<>();
-            boolean hasWarned = watch(node, sampler, tick, run.everySeconds() > 0 ? 8 * STEPS : STEPS, alerts);
+            int steps = run.everySeconds() > 0 ? 8 * STEPS : STEPS;
+            boolean hasWarned = watch(node, sampler, tick, steps, alerts);
             ContainerCpu cpu = sampler.sample(model -> Objects.requireNonNull(model.findPod(PlainNode.uid(1)))
                     .containers()
                     .get(0)
@@ -120,6 +127,7 @@ record Judgement(
                     run,
                     cpu.delaySeconds(),
                     cpu.contentionDelay().seconds(),
+                    cpu.delayedTime().seconds() / STEP.multipliedBy(steps).toSeconds(),
                     hasWarned,
                     problems,
                     advised(sampler, run),

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compares the agent's estimate, warning and recommended limit with the delays that a client of real servers sees. It records new runs for
  * {@code -Dlatency.seed}, or continues their file in {@code target}. With {@code -Dlatency.runs=FILE}, it only judges the runs of that file.
+ * {@code -Dlatency.ticks} lists the ticks to judge them with, in milliseconds.
  *
  * <p>docs/benchmarks.md has the results for the seed 31. Its 42 runs have bursts, sparse requests and steady load, periods of 20 to 100 ms, and limits
  * of containers and of pods. The figures for the fix are from the seed 21.
@@ -65,8 +66,9 @@ class LatencyBenchmark {
     void delays() throws Exception {
         String given = System.getProperty("latency.runs");
         List<Run> runs = given == null ? recordAll() : Run.read(Path.of(given));
-        for (Duration tick : List.of(TICK, Duration.ofMillis(100), Duration.ofSeconds(2), Duration.ofSeconds(10))) {
-            score(runs, tick);
+        for (String millis :
+                System.getProperty("latency.ticks", "1000,100,2000,10000").split(",", -1)) {
+            score(runs, Duration.ofMillis(Long.parseLong(millis)));
         }
         if (given == null) {
             cure(runs.stream().filter(run -> run.delay() >= UNHURT).toList());
@@ -124,10 +126,12 @@ class LatencyBenchmark {
             if (tick.equals(TICK)) {
                 System.out.printf(
                         Locale.ROOT,
-                        "%-56s client %6.3f s, agent %6.3f s, advice %5dm %s%n",
+                        "%-56s client %6.3f s, agent %6.3f s, delayed %5.1f %%, agent %5.1f %%, advice %5dm %s%n",
                         run,
                         run.delay(),
                         agent.estimate(),
+                        100 * run.delayedShare(),
+                        100 * agent.delayedShare(),
                         agent.advisedMillis(),
                         agent.warns() ? "warning" : "");
             }
@@ -143,6 +147,21 @@ class LatencyBenchmark {
                 share(judged, each -> each.run().delay() >= HURT, Judgement::warns),
                 share(judged, each -> each.run().delay() < UNHURT, Judgement::hasWarned));
         printAlerts(judged);
+        printDelayedShares(judged);
+    }
+
+    private static void printDelayedShares(List<Judgement> judged) {
+        System.out.printf(
+                Locale.ROOT,
+                "Delayed time: off by %.2f points on average in %d runs, within a factor of two %s, above 0 without a delay %s%n",
+                judged.stream()
+                        .mapToDouble(each ->
+                                100 * Math.abs(each.delayedShare() - each.run().delayedShare()))
+                        .average()
+                        .orElseThrow(),
+                judged.size(),
+                share(judged, each -> each.run().delayedShare() > 0, Judgement::isShareWithinFactorOfTwo),
+                share(judged, each -> each.run().delayedShare() == 0, each -> each.delayedShare() > 0));
     }
 
     /** Compares the agent with two rules that need none. */

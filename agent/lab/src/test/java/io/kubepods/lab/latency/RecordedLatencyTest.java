@@ -30,6 +30,9 @@ class RecordedLatencyTest {
         assertTrue(
                 agent.isWithinFactorOfTwo(),
                 agent.estimate() + " s for " + agent.run().delay());
+        assertTrue(
+                agent.isShareWithinFactorOfTwo(),
+                agent.delayedShare() + " for " + agent.run().delayedShare());
         assertTrue(agent.warns());
     }
 
@@ -76,6 +79,9 @@ class RecordedLatencyTest {
         assertTrue(
                 agent.isWithinFactorOfTwo(),
                 agent.contentionEstimate() + " s for " + agent.run().delay());
+        assertTrue(
+                agent.isShareWithinFactorOfTwo(),
+                agent.delayedShare() + " for " + agent.run().delayedShare());
         assertTrue(agent.warns());
     }
 

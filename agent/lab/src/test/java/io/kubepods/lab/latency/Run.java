@@ -1,5 +1,6 @@
 package io.kubepods.lab.latency;
 
+import io.kubepods.measure.Thresholds;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +24,9 @@ import tools.jackson.databind.ObjectMapper;
  * One line from {@code agent/lab/latency/record} or {@code record-model}: a server under a CPU limit, or beside a busy neighbour.
  *
  * @param delay the most seconds that one request took longer than in the undisturbed run
+ * @param delayedShare the share of the time in which a request was waiting that took longer by more than the default threshold
  */
-record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
+record Run(Setup setup, long quotaMicros, double delay, double delayedShare, JsonNode line) {
     private static final long STEP_MICROS = 100_000;
     private static final int WINDOW_STEPS = 3_000;
 
@@ -54,8 +58,9 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
             if (quota < 0 && !line.has("request_millis")) {
                 unlimited.put(setup, line.get("requests"));
             } else {
+                double[] delays = delays(line.get("requests"), Objects.requireNonNull(unlimited.get(setup)));
                 runs.add(new Run(
-                        setup, quota, delay(line.get("requests"), Objects.requireNonNull(unlimited.get(setup))), line));
+                        setup, quota, Arrays.stream(delays).max().orElseThrow(), delayedShare(line, delays), line));
             }
         }
         return runs;
@@ -71,13 +76,26 @@ record Run(Setup setup, long quotaMicros, double delay, JsonNode line) {
         }
     }
 
-    private static double delay(JsonNode requests, JsonNode unlimited) {
+    private static double[] delays(JsonNode requests, JsonNode unlimited) {
         return IntStream.range(0, requests.size())
                 .mapToDouble(i -> (requests.get(i).get(1).asDouble()
                                 - unlimited.get(i).get(1).asDouble())
                         / 1e3)
-                .max()
-                .orElseThrow();
+                .toArray();
+    }
+
+    private static double delayedShare(JsonNode line, double[] delays) {
+        BitSet millis = new BitSet();
+        for (int i = 0; i < delays.length; i++) {
+            if (delays[i] > Thresholds.DEFAULT.delay().toMillis() / 1e3) {
+                JsonNode request = line.get("requests").get(i);
+                int due = (int) (1e3 * request.get(0).asDouble());
+                millis.set(due, due + (int) request.get(1).asDouble());
+            }
+        }
+        return Math.min(
+                1,
+                1e3 * millis.cardinality() / STEP_MICROS / line.get("counters").size());
     }
 
     /** A neighbour that is no server requests eight cores. */

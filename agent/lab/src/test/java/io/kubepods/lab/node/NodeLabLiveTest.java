@@ -1,6 +1,7 @@
 package io.kubepods.lab.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -257,6 +258,11 @@ class NodeLabLiveTest {
             double ratio = metrics.getOrDefault(
                     new NodeLabSeries("kubepods_container_cpu_throttle_ratio_by_pod", labels), 0.0);
             assertTrue(ratio > 0.5, container + " " + ratio);
+            assertTrue(metrics.getOrDefault(new NodeLabSeries("kubepods_container_cpu_throttle_ratio", labels), 0.0)
+                    >= ratio);
+            for (String limit : List.of("cpu_limit_cores", "memory_limit_bytes")) {
+                assertFalse(metrics.containsKey(new NodeLabSeries("kubepods_container_" + limit, labels)), limit);
+            }
         }
     }
 

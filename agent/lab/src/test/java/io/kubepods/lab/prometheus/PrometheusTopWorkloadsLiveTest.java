@@ -7,14 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The panel and the manual's queries that rank the workloads of a week. */
 class PrometheusTopWorkloadsLiveTest {
     /**
-     * A day stands for the week, because promtool loads only 10,000 samples. The worker is always at its own limit, and seldom at its pod's.
+     * A day stands for the week, because promtool loads only 10,000 samples. The worker is always at its limit. The API's first pod is delayed for a tenth of its time.
      * The API's first pod is killed four times and replaced in the middle of the day, and its second pod is killed once.
      * The database is killed three times, and three times more after it was created again.
      */
@@ -25,7 +24,9 @@ class PrometheusTopWorkloadsLiveTest {
                 input_series:
                   - {series: 'kubepods_node_info{instance="a"}', values: 1x300}
                   - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 1x300}
-                  - {series: 'kubepods_container_cpu_throttle_ratio_by_pod{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 0.02x300}
+                  - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 0+300x300}
+                  - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="api-old", workload="api", container="c"}', values: 0+30x155 stale}
+                  - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="api-new", workload="api", container="c"}', values: _x156 0x144}
                   - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-old", workload="api", container="c"}', values: 0.5x155 stale}
                   - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-new", workload="api", container="c"}', values: _x156 0x144}
                   - {series: 'kubepods_ooms_total{%1$s, workload="api"}', values: _x49 0 1x9 4x95 stale}
@@ -40,10 +41,10 @@ class PrometheusTopWorkloadsLiveTest {
     @Test
     void theRankingIncludesDeletedPodsAndThoseAlwaysAtTheirLimit() throws Exception {
         StringBuilder test = new StringBuilder(WEEK);
-        for (String query : Stream.of(panel("Workloads with the most throttling"), inManual("throttle_ratio"))
-                .toList()) {
-            test.append(expect("round(100 * (" + query + "))", sample("worker", 100) + ", " + sample("api", 25)));
-        }
+        String throttled = "round(100 * (" + panel("Workloads with the most throttling") + "))";
+        test.append(expect(throttled, sample("worker", 100) + ", " + sample("api", 25)));
+        String delayedHours = "round((" + inManual("increase(kubepods_container_cpu_delayed") + ") / 3600)";
+        test.append(expect(delayedHours, sample("worker", 24) + ", " + sample("api", 1)));
         test.append(expect(inManual("ooms_total"), sample("api", 5) + ", " + sample("db", 6)));
         Path file = Files.writeString(directory.resolve("test.yaml"), test);
         Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
@@ -58,9 +59,7 @@ class PrometheusTopWorkloadsLiveTest {
                       - {series: 'kubepods_node_info{instance="a"}', values: _x288 1x12}
                       - {series: 'kubepods_container_cpu_throttle_ratio{namespace="shop", workload="worker"}', values: _x288 1x12}
                     promql_expr_test:
-                """
-                + expect(panel("Workloads with the most throttling"), sample("worker", 1))
-                + expect(inManual("throttle_ratio"), sample("worker", 1));
+                """ + expect(panel("Workloads with the most throttling"), sample("worker", 1));
         Path file = Files.writeString(directory.resolve("test.yaml"), test);
         Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
     }

@@ -1,0 +1,163 @@
+package io.kubepods.agent.metrics;
+
+import io.kubepods.agent.metrics.exposition.Families;
+import io.kubepods.agent.metrics.exposition.Family;
+import io.kubepods.agent.metrics.exposition.MetricUnits;
+import io.kubepods.agent.metrics.exposition.Scrape;
+import io.kubepods.agent.metrics.exposition.Table;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.PodState;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.Workload;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests and limits of each container. A container that does not run has no cgroup, but the node still reserves its request. So it has the
+ * values of its spec, and a sum does not change in a crash loop. An init container that is not a sidecar has no request, because it never runs beside the others.
+ *
+ * <pre>
+ * kubepods_container_cpu_request_cores{container="api",namespace="shop",pod="order-api-0",…} 0.25
+ * kubepods_container_memory_limit_bytes{container="api",namespace="shop",pod="order-api-0",…} 2.68435456E8
+ * </pre>
+ */
+final class ResourceFamilies {
+    private static final String ABOUT_REQUESTS = " as granted by the kubelet. A stopped container has a series too."
+            + " No series without a request, or for an init container that is not a sidecar.";
+    private static final String ABOUT_LIMITS =
+            " A stopped container has the limit of its spec. No series if only the pod has a limit.";
+
+    static final List<Family<Row>> ALL = new Families<Row>()
+            .add("kubepods_container_cpu_request_cores", row -> MetricUnits.cores(row.requests()))
+            .help("CPU request of the container" + ABOUT_REQUESTS)
+            .add("kubepods_container_cpu_limit_cores", Row::cpuLimit)
+            .help("CPU limit of the container: quota divided by period (cpu.max)." + ABOUT_LIMITS)
+            .amount(
+                    "kubepods_container_memory_request_bytes",
+                    row -> row.requests().memoryBytes())
+            .help("Memory request of the container" + ABOUT_REQUESTS)
+            .add("kubepods_container_memory_limit_bytes", Row::memoryLimit)
+            .help("Memory limit of the container (memory.max)." + ABOUT_LIMITS)
+            .toList();
+
+    private record Name(String namespace, String pod, Workload workload, String container) {
+        Name(PodState pod, String container) {
+            this(pod.namespace(), pod.name(), pod.workload(), container);
+        }
+
+        Labels labels() {
+            return PodLabels.of(namespace, pod, workload, container);
+        }
+    }
+
+    /**
+     * @param limits of the spec, for a container that does not run
+     * @param running null if the container has no cgroup
+     */
+    record Row(
+            Name name,
+            Quantities requests,
+            Quantities limits,
+            @Nullable Running running) {
+        double cpuLimit() {
+            if (running == null) {
+                return MetricUnits.cores(limits);
+            }
+            return running.hasPodsCpuLimit
+                    ? Double.NaN
+                    : running.container.cpuMax().cores();
+        }
+
+        double memoryLimit() {
+            if (running == null) {
+                return MetricUnits.of(limits.memoryBytes());
+            }
+            return running.hasPodsMemoryLimit
+                    ? Double.NaN
+                    : MetricUnits.limit(running.container.limit(CgroupFile.MEMORY_MAX));
+        }
+    }
+
+    private record Running(ContainerState container, boolean hasPodsCpuLimit, boolean hasPodsMemoryLimit) {}
+
+    private record PodRows(int revision, List<Row> rows) {}
+
+    private record Rows(List<PodState> shownPods, Map<PodState, PodRows> byPod, List<Row> all) {}
+
+    private final Table<Row> table;
+
+    /** A soft reference, because the containers may be deleted before the next scrape. */
+    private SoftReference<Rows> latest = new SoftReference<>(null);
+
+    ResourceFamilies(MetricSettings settings) {
+        table = settings.table(ALL, row -> row.name.labels(), Row::name);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the model makes a new list if any pod or container has changed
+    void collect(NodeModel model, Scrape scrape) {
+        if (!table.isWanted(scrape)) {
+            return;
+        }
+        Rows rows = latest.get();
+        if (rows == null || rows.shownPods != model.shownPods()) {
+            rows = rows(model, rows == null ? Map.of() : rows.byPod);
+            latest = new SoftReference<>(rows);
+        }
+        table.collect(rows.all, scrape);
+    }
+
+    /** Two pods can have one name. The table then takes the later row, which is the newer pod's. */
+    private static Rows rows(NodeModel model, Map<PodState, PodRows> before) {
+        Map<PodState, PodRows> byPod = new HashMap<>();
+        List<Row> all = new ArrayList<>();
+        for (PodState pod : model.pods()) {
+            PodRows known = before.get(pod);
+            PodRows rows = known != null && known.revision == pod.revision()
+                    ? known
+                    : new PodRows(pod.revision(), rows(pod, model.shownContainersOf(pod)));
+            byPod.put(pod, rows);
+            all.addAll(rows.rows);
+        }
+        return new Rows(model.shownPods(), byPod, all);
+    }
+
+    private static List<Row> rows(PodState pod, List<ContainerState> running) {
+        PodSpec spec = pod.spec();
+        Map<String, Row> rows = new HashMap<>();
+        if (pod.isShown() && spec.isKnown()) {
+            // The limit of an init container takes the place of the others in a sum. A container without a name may be
+            // any of them.
+            boolean hasStandIn = running.stream().anyMatch(each -> !each.isNamed() || spec.runsOnce(each.name()));
+            spec.allContainers()
+                    .filter(each -> !spec.runsOnce(each.name()))
+                    .forEach(each -> rows.put(
+                            each.name(),
+                            new Row(
+                                    new Name(pod, each.name()),
+                                    each.requests(),
+                                    hasStandIn ? Quantities.NONE : each.limits(),
+                                    null)));
+        }
+        for (ContainerState container : running) {
+            String name = container.name();
+            Row stopped = rows.get(name);
+            Running state = new Running(container, spec.inheritsCpuLimit(name), !spec.hasOwnMemoryLimit(name));
+            rows.put(
+                    name,
+                    new Row(
+                            new Name(pod, name),
+                            stopped == null ? Quantities.NONE : stopped.requests,
+                            Quantities.NONE,
+                            state));
+        }
+        return List.copyOf(rows.values());
+    }
+}
