@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 
 import io.kubepods.PlainNode;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +60,9 @@ public final class BenchmarkNode implements AutoCloseable {
     private long seconds = 1_000_000;
 
     private boolean areAllLimited;
+
+    /** True while new cgroups begin with their counters at 0. Those of an old pod would look like a sudden shortage of memory. */
+    private boolean isStartingJob;
 
     /** @param directory is created; use a file system in memory, which is as fast as the kernel's files */
     public BenchmarkNode(Path directory, int pods) throws IOException {
@@ -184,7 +189,21 @@ public final class BenchmarkNode implements AutoCloseable {
             Path pressure = cgroup.resolve(file);
             Files.writeString(pressure, Files.readString(pressure).replaceAll("(avg\\d+)=[0-9.]+", "$1=0.00"));
         }
+        if (isStartingJob) {
+            resetCounters(cgroup);
+        }
         return cgroup;
+    }
+
+    private static void resetCounters(Path cgroup) throws IOException {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(cgroup, "{*.pressure,cpu.stat*,io.stat,memory.stat,memory.*events*}")) {
+            for (Path file : files) {
+                String keys =
+                        file.endsWith("memory.stat") ? "^(pg|workingset_)\\w+ " : "^\\S+ (?=\\d+$)|(total|bytes|ios)=";
+                Files.writeString(file, Files.readString(file).replaceAll("(?m)(?<key>" + keys + ")\\d+", "${key}0"));
+            }
+        }
     }
 
     /** Files with CPU usage and throttled periods. */
@@ -193,24 +212,26 @@ public final class BenchmarkNode implements AutoCloseable {
     }
 
     private List<CountingFile> counting(Path cgroup, int periodsPerSecond, int throttledOfTen) throws IOException {
-        CountingFile stat = new CountingFile(
+        CountingFile stat = counting(
                 cgroup.resolve("cpu.stat"),
-                seconds,
                 now -> PlainNode.cpuStat(
                         now * 100_000, now * periodsPerSecond, now * throttledOfTen, now * throttledOfTen * 50_000));
-        CountingFile pressure = new CountingFile(
-                cgroup.resolve("cpu.pressure"), seconds, now -> """
+        CountingFile pressure =
+                counting(cgroup.resolve("cpu.pressure"), now -> """
                     some avg10=3.10 avg60=3.04 avg300=2.91 total=%d
                     full avg10=0.00 avg60=0.00 avg300=0.00 total=%d
                     """.formatted(now * 31_000, now * 1_000));
         if (throttledOfTen == 0) {
             return List.of(stat, pressure);
         }
-        CountingFile local = new CountingFile(
+        CountingFile local = counting(
                 cgroup.resolve("cpu.stat.local"),
-                seconds,
                 now -> "throttled_usec %d\n".formatted(now * throttledOfTen * 50_000));
         return List.of(stat, pressure, local);
+    }
+
+    private CountingFile counting(Path file, LongFunction<String> text) throws IOException {
+        return isStartingJob ? CountingFile.fromZero(file, seconds, text) : new CountingFile(file, seconds, text);
     }
 
     /** Returns the files that change. Those of a sandbox never do. */
@@ -305,6 +326,7 @@ public final class BenchmarkNode implements AutoCloseable {
 
     /** Adds a pod with a sandbox and one container, both with limits and without OOM kills. The API must get it from the caller. */
     public synchronized void startJob(int run) throws IOException {
+        isStartingJob = true;
         int pod = pods + run;
         String path = PlainNode.podPath(uid(pod));
         List<CountingFile> files =
@@ -316,6 +338,7 @@ public final class BenchmarkNode implements AutoCloseable {
             node.write(cgroup, "cpu.max", "40000 100000\n");
         }
         jobs.put(pod, files);
+        isStartingJob = false;
     }
 
     public synchronized void endJob(int run) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  *       {@code limited} is a calm node on which every container has a CPU limit, and few are throttled. {@code crowded} is the same, but five containers wait for CPUs.
  *   <li>{@code benchmark.other}: built checkouts of other versions, separated by commas. Each runs with the options of its own image.
  *   <li>{@code benchmark.formats=TEXT,PROTOBUF} runs one agent for each format, and {@code benchmark.profiles=lean,essential} one more for each
- *       profile.
+ *       profile and version.
  *   <li>{@code benchmark.jvm} adds JVM options, and {@code benchmark.awake=false} leaves out {@link AwakeCpus}.
  * </ul>
  *
@@ -93,14 +93,20 @@ class NodeBenchmark {
             variants.add(new Variant(format, command, Format.valueOf(format)));
         }
         Format format = variants.get(0).format;
-        for (String profile : property("profiles", "")) {
-            variants.add(new Variant(profile, command + " --metrics.profile=" + profile, format));
-        }
+        addProfiles(variants, "", command, format);
         for (String checkout : property("other", "")) {
             ImageJvm other = ImageJvm.of(Path.of(checkout));
-            variants.add(new Variant(checkout, other.command(train(other)), format));
+            String ofOther = other.command(train(other));
+            variants.add(new Variant(checkout, ofOther, format));
+            addProfiles(variants, checkout + ", ", ofOther, format);
         }
         return variants;
+    }
+
+    private static void addProfiles(List<Variant> variants, String prefix, String command, Format format) {
+        for (String profile : property("profiles", "")) {
+            variants.add(new Variant(prefix + profile, command + " --metrics.profile=" + profile, format));
+        }
     }
 
     /** The cache is on a disk, as in the image. */
