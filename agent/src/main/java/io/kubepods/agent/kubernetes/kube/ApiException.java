@@ -60,6 +60,7 @@ public final class ApiException extends IOException {
     private final Reason reason;
     private final int status;
     private final Duration retryAfter;
+    private final boolean hasRetryAfter;
 
     public ApiException(Reason reason, String message, @Nullable Throwable cause) {
         this(reason, message, cause, Duration.ZERO);
@@ -69,14 +70,20 @@ public final class ApiException extends IOException {
         super(message, cause);
         this.reason = reason;
         status = 0;
+        hasRetryAfter = false;
         this.retryAfter = retryAfter;
     }
 
     /** @param message what the server says; "" if it says nothing */
     public ApiException(int status, String message, Duration retryAfter) {
+        this(status, message, retryAfter, !retryAfter.isZero());
+    }
+
+    ApiException(int status, String message, Duration retryAfter, boolean hasRetryAfter) {
         super((status + " " + ErrorMessages.oneLine(message, MAX_LENGTH)).strip());
         this.reason = Reason.ofStatus(status);
         this.status = status;
+        this.hasRetryAfter = hasRetryAfter;
         this.retryAfter = retryAfter;
     }
 
@@ -87,6 +94,11 @@ public final class ApiException extends IOException {
     /** The HTTP status; 0 if there was no error response. */
     public int status() {
         return status;
+    }
+
+    /** True if the response has the header Retry-After, which may be 0. */
+    boolean hasRetryAfter() {
+        return hasRetryAfter;
     }
 
     /** How long to wait, such as the Retry-After header of the response; zero if it is not known. */
