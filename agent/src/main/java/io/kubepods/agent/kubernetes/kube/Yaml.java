@@ -18,7 +18,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 public final class Yaml {
     /** With the default buffer of 1,024 characters, a value of 4 MiB takes seconds. Callers limit the size. */
     private static final LoadSettings SETTINGS = LoadSettings.builder()
-            .setSchema(new JsonSchemaWithAllNulls())
+            .setSchema(new KubectlSchema())
             .setBufferSize(64 << 10)
             .setCodePointLimit(Integer.MAX_VALUE)
             .build();
@@ -32,14 +32,25 @@ public final class Yaml {
             .build();
 
     /** The JSON schema lacks the null ~, and the core schema would turn the name 0123 into 83. */
-    private static final class JsonSchemaWithAllNulls extends JsonSchema {
+    private static final class KubectlSchema extends JsonSchema {
         private final ScalarResolver core = new CoreSchema().getScalarResolver();
 
         @Override
         public ScalarResolver getScalarResolver() {
-            return (value, isPlain) -> Tag.NULL.equals(core.resolve(value, isPlain))
-                    ? Tag.NULL
-                    : super.getScalarResolver().resolve(value, isPlain);
+            return this::resolve;
+        }
+
+        private Tag resolve(String value, Boolean isPlain) {
+            if (Tag.NULL.equals(core.resolve(value, isPlain))) {
+                return Tag.NULL;
+            }
+            Tag tag = super.getScalarResolver().resolve(value, isPlain);
+            return Tag.FLOAT.equals(tag) && !isFinite(value) ? Tag.STR : tag;
+        }
+
+        /** For Go, 12e4567 is too large to be a number. So kubectl writes this text without quotes. */
+        private static boolean isFinite(String number) {
+            return !number.endsWith(".inf") && !number.endsWith(".nan") && Double.isFinite(Double.parseDouble(number));
         }
     }
 

@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,6 +174,18 @@ class KubeconfigTest {
             """})
     void flowStyleAndJson(String text) throws Exception {
         assertEquals("https://127.0.0.1:1", ApiServer.of(write(text)).url());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"12e4567", "-1.5E999", "1e309"})
+    void aTextThatLooksLikeAHugeNumberStaysText(String text) throws Exception {
+        Path path = config("", "{name: u, user: {token: " + text + "}}");
+        write(Files.readString(path).replace("user: u}", "user: u, namespace: " + text + "}"));
+        Kubeconfig config = new Kubeconfig(new KubeconfigFiles(List.of(path), ""), KubectlSettings.none());
+        assertEquals(text, config.namespace());
+        assertEquals(
+                "Bearer " + text,
+                config.server(Kuberc.NONE).user().credentials().get().authorization());
     }
 
     @Test
