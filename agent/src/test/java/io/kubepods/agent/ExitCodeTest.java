@@ -2,6 +2,7 @@ package io.kubepods.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,8 +15,10 @@ import java.io.BufferedReader;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,28 +85,95 @@ class ExitCodeTest {
                 "-c",
                 "mount -t tmpfs -o ro none \"$0\" && exec \"$@\"",
                 directory.toString());
+        return ifAllowed(prefix);
+    }
+
+    /** Runs the following command without capabilities, so that modes apply to it even if the test runs as root. */
+    private static List<String> withoutCapabilities() throws Exception {
+        return ifAllowed(List.of("unshare", "--user"));
+    }
+
+    private static List<String> ifAllowed(List<String> prefix) throws Exception {
         Process trial = new ProcessBuilder(
                         Stream.concat(prefix.stream(), Stream.of("true")).toList())
                 .start();
-        assumeTrue(trial.waitFor() == 0, "this user may not mount");
+        assumeTrue(trial.waitFor() == 0, "this user may not run " + prefix);
         return prefix;
     }
 
-    @Test
-    void theAgentServesOnAReadOnlyDisk(@TempDir Path directory) throws Exception {
+    private static String[] flags(Path directory, Path disk) throws Exception {
         PlainNode node = PlainNode.withKubepods(directory.resolve("node"));
         node.bootId("boot");
         Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\n");
         node.writePods(Stream.of(), Instant.EPOCH);
-        Path disk = Files.createDirectory(directory.resolve("disk"));
-        String[] flags = Stream.concat(Stream.of(node.flags()), Stream.of("--state.file=" + disk + "/state.json"))
+        return Stream.concat(Stream.of(node.flags()), Stream.of("--state.file=" + disk + "/state.json"))
                 .toArray(String[]::new);
-        try (RunningJar agent = RunningJar.of(command(onReadOnlyDisk(disk), Main.class, flags))) {
+    }
+
+    private static void assertServesWithoutState(List<String> before, String[] flags) throws Exception {
+        try (RunningJar agent = RunningJar.of(command(before, Main.class, flags))) {
             Wait.until(
                     "a failed write",
                     () -> agent.get("/metrics").matches("(?s).*\nkubepods_agent_state_file_errors_total [1-9].*"));
             assertEquals("ok", agent.get("/readyz").strip());
             assertEquals(0, agent.stop());
+        }
+    }
+
+    @Test
+    void theAgentServesOnAReadOnlyDisk(@TempDir Path directory) throws Exception {
+        Path disk = Files.createDirectory(directory.resolve("disk"));
+        assertServesWithoutState(onReadOnlyDisk(disk), flags(directory, disk));
+    }
+
+    /** SELinux denies access with the same errno as a mode does. */
+    @Test
+    void thePodStartsIfItsDirectoryIsDenied(@TempDir Path directory) throws Exception {
+        Path disk = Files.createDirectories(directory.resolve("denied/disk"));
+        Files.setPosixFilePermissions(disk.getParent(), Set.of());
+        Process init =
+                new ProcessBuilder(command(withoutCapabilities(), ChangeOwner.class, disk.toString(), "10990")).start();
+        String errors = new String(init.getErrorStream().readAllBytes(), UTF_8);
+        assertEquals(0, init.waitFor(), errors);
+        assertTrue(errors.contains("cannot save its state. If the node has SELinux"), errors);
+        assertServesWithoutState(withoutCapabilities(), flags(directory, disk));
+    }
+
+    @Test
+    void theAgentServesIfItMayOnlyReadItsDirectory(@TempDir Path directory) throws Exception {
+        Path disk = Files.createDirectory(directory.resolve("disk"));
+        Files.setPosixFilePermissions(disk, PosixFilePermissions.fromString("r-xr-xr-x"));
+        assertServesWithoutState(withoutCapabilities(), flags(directory, disk));
+    }
+
+    /** The agent may read and write everywhere, because the test's files are root's. But it may change the mode only of its own files. */
+    @Test
+    void theStateBecomesPrivateAfterAChangeOfTheLevel(@TempDir Path directory) throws Exception {
+        List<String> init = ifAllowed(List.of("setpriv", "--bounding-set=-all,+chown"));
+        List<String> standard = ifAllowed(
+                List.of("setpriv", "--reuid=10990", "--inh-caps=+dac_override", "--ambient-caps=+dac_override"));
+        Path disk = Files.createDirectory(directory.resolve("disk"));
+        Path aside = Files.writeString(disk.resolve("state.json.aside"), "{}");
+        String[] flags = flags(directory, disk);
+        for (List<String> level : List.of(List.<String>of(), standard, standard, List.<String>of())) {
+            Files.setPosixFilePermissions(aside, PosixFilePermissions.fromString("rw-r--r--"));
+            if (level.equals(standard)) {
+                assertEquals(
+                        0,
+                        new ProcessBuilder(command(init, ChangeOwner.class, disk.toString(), "10990"))
+                                .start()
+                                .waitFor());
+            }
+            try (RunningJar agent = RunningJar.of(command(level, Main.class, flags))) {
+                assertFalse(agent.get("/metrics").contains("\nkubepods_agent_state_lost 1"));
+                assertEquals(0, agent.stop());
+            }
+            for (Path file : List.of(aside, disk.resolve("state.json"))) {
+                assertEquals(
+                        "rw-------",
+                        PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
+                        file + " " + level);
+            }
         }
     }
 
