@@ -5,6 +5,10 @@ namespace: kubepods-exporter
 resources:
   - recommended.yaml
   - ../../dashboards
+# Flux's postBuild would replace Grafana's variables by empty texts.
+patches:
+  - target: {kind: ConfigMap, labelSelector: grafana_dashboard}
+    patch: '{apiVersion: v1, kind: ConfigMap, metadata: {name: all, annotations: {kustomize.toolkit.fluxcd.io/substitute: disabled}}}'
 # The image that you have pushed. Set it here, or in a kustomization that has this one as its base.
 # images: [{name: kubepods-exporter, newName: registry.example.com/kubepods-exporter, newTag: "COMMIT"}]
 labels:
