@@ -19,25 +19,6 @@ cd "$share/../../../.." # the repository
 . agent/lab/scenarios/cluster/api.sh
 . agent/lab/scenarios/cluster/monitoring.sh
 
-# Pod Security enforces baseline, as on Talos. Critical pods need a quota, as on GKE.
-restrict_admission() {
-  cat >/run/admission.yaml <<END
-apiVersion: apiserver.config.k8s.io/v1
-kind: AdmissionConfiguration
-plugins:
-- name: PodSecurity
-  configuration: {apiVersion: pod-security.admission.config.k8s.io/v1, kind: PodSecurityConfiguration, defaults: {enforce: baseline}}
-- name: ResourceQuota
-  configuration:
-    apiVersion: apiserver.config.k8s.io/v1
-    kind: ResourceQuotaConfiguration
-    limitedResources:
-    - {resource: pods, matchScopes: [{scopeName: PriorityClass, operator: In, values: [system-node-critical, system-cluster-critical]}]}
-END
-  sed -i 's|$| --admission-control-config-file=/run/admission.yaml|' /run/kube-apiserver.env
-  systemctl restart kube-apiserver
-}
-
 # Prints the API server's answer to a pod like the agent's in a new namespace.
 try_agent() { # NAMESPACE LABELS
   await create '' "{apiVersion: v1, kind: Namespace, metadata: {name: $1, labels: {$2}}}" >/dev/null

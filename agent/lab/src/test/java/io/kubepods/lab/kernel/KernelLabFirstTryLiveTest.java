@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The README's first try on real pods: the jar alone, without root, on the host of a kind cluster. */
+/** The manual's first try on real pods: the jar alone, without root, on the host of a kind cluster. */
 class KernelLabFirstTryLiveTest {
     @Test
     void namesTheContainersAndMeasuresThem() throws IOException, InterruptedException {
