@@ -146,13 +146,14 @@ class ExitCodeTest {
         assertServesWithoutState(withoutCapabilities(), flags(directory, disk));
     }
 
-    /** The agent may read and write everywhere, because the test's files are root's. But it may change the mode only of its own files. */
+    /** The agent may read everything, because the class path may be in root's home. But it may change only its own files. */
     @Test
     void theStateBecomesPrivateAfterAChangeOfTheLevel(@TempDir Path directory) throws Exception {
         List<String> init = ifAllowed(List.of("setpriv", "--bounding-set=-all,+chown"));
         List<String> standard = ifAllowed(
-                List.of("setpriv", "--reuid=10990", "--inh-caps=+dac_override", "--ambient-caps=+dac_override"));
+                List.of("setpriv", "--reuid=10990", "--inh-caps=+dac_read_search", "--ambient-caps=+dac_read_search"));
         Path disk = Files.createDirectory(directory.resolve("disk"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path aside = Files.writeString(disk.resolve("state.json.aside"), "{}");
         String[] flags = flags(directory, disk);
         for (List<String> level : List.of(List.<String>of(), standard, standard, List.<String>of())) {
