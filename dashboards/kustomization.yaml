@@ -4,6 +4,8 @@ kind: Kustomization
 generatorOptions:
   disableNameSuffixHash: true
   labels: {grafana_dashboard: "1"}
+  # Flux's postBuild would replace Grafana's variables by empty texts.
+  annotations: {kustomize.toolkit.fluxcd.io/substitute: disabled}
 configMapGenerator:
   - {name: kubepods-exporter-agent, files: [kubepods-agent.json]}
   - {name: kubepods-exporter-cluster, files: [kubepods-cluster.json]}

@@ -53,7 +53,7 @@ class PrometheusCountersLiveTest {
         node.pass(20);
     }
 
-    /** Each of two servers scrapes once a minute. A range of five minutes must see the rise, and no range may see two. */
+    /** Each of two servers scrapes once a minute. A range of five minutes must see the rise, and no range may see two. Beside a failed scrape, increase() extrapolates one to 1.5. */
     private void expectEachOnce() throws IOException, InterruptedException {
         node.pass(600);
         for (int first = 0; first < 2; first++) {
@@ -61,7 +61,7 @@ class PrometheusCountersLiveTest {
             for (String series :
                     List.of("kubepods_pod_evictions_total", "kubepods_container_terminations_total{cause='error'}")) {
                 ruler.expect("sum(round(increase(" + series + "[1h]))) == bool 1", "{}");
-                ruler.expect("max_over_time(sum(round(increase(" + series + "[5m])))[1h:1m]) == bool 1", "{}");
+                ruler.expect("max_over_time(sum(floor(increase(" + series + "[5m])))[1h:1m]) == bool 1", "{}");
             }
             ruler.check(directory);
         }
