@@ -40,7 +40,7 @@ class PrivateFilesTest {
         publicFile("state.json.new"); // left by a crash
         DurableFile.replace(state, "{}".getBytes(UTF_8));
         ChangeLog changes = new ChangeLog(state);
-        changes.append("{}".getBytes(UTF_8), "{ }".getBytes(UTF_8));
+        changes.append(new StateText(), new StateText());
 
         assertEquals("{}", Files.readString(state));
         assertEquals(PRIVATE, mode(state));
