@@ -108,7 +108,8 @@ class PrometheusCountersLiveTest {
                 .results()
                 .findFirst()
                 .orElseThrow()
-                .group(1);
+                .group(1)
+                .replace("container=\"suggest\"", "container=\"main\"");
     }
 
     @Test

@@ -25,6 +25,7 @@ class PrometheusTopWorkloadsLiveTest {
                   - {series: 'kubepods_node_info{instance="a"}', values: 1x300}
                   - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 1x300}
                   - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 0+300x300}
+                  - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="worker-0", workload="worker", container="proxy"}', values: 0+150x300}
                   - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="api-old", workload="api", container="c"}', values: 0+30x155 stale}
                   - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="api-new", workload="api", container="c"}', values: _x156 0x144}
                   - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-old", workload="api", container="c"}', values: 0.5x155 stale}
