@@ -3,6 +3,7 @@ package io.kubepods.dashboards.rules;
 import static io.kubepods.dashboards.rules.Queries.SHORT;
 import static io.kubepods.dashboards.rules.Queries.is;
 import static io.kubepods.dashboards.rules.Queries.series;
+import static io.kubepods.dashboards.rules.Queries.throughGaps;
 
 import io.kubepods.diagnosis.Alert;
 import java.util.stream.Stream;
@@ -15,7 +16,8 @@ final class NodeAlerts {
     private NodeAlerts() {}
 
     private static Rule ofNode(Alert alert) {
-        return new Rule(alert.ruleName(), series(is(alert), SHORT))
+        return new Rule(alert.ruleName(), throughGaps(series(is(alert), SHORT)))
+                .comment(Queries.ABOUT_GAPS)
                 .dashboard(DashboardLinks.NODE + DashboardLinks.TIME_RANGE);
     }
 
