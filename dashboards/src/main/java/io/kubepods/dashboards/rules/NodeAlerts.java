@@ -22,9 +22,11 @@ final class NodeAlerts {
     }
 
     private static String victims() {
+        String pods = "max by (namespace, pod) (%s)"
+                .formatted(series(is(Alert.NODE_OOM_VICTIM) + ", cluster=%q, instance=%q", SHORT));
         return """
-                {{- range printf `topk(3, max by (namespace, pod) (%s))` (index $labels "cluster") (index $labels "instance") | query }} \
-                It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}""".formatted(series(is(Alert.NODE_OOM_VICTIM) + ", cluster=%q, instance=%q", SHORT));
+                {{- range printf `topk(3, %1$s)` %2$s | query }} It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}
+                {{- range printf `count(%1$s) > 3` %2$s | query }} In all, it hit {{ .Value }} pods.{{ end }}""".formatted(pods, "(index $labels \"cluster\") (index $labels \"instance\")");
     }
 
     static Stream<Rule> ofNodes() {
