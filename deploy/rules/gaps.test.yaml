@@ -10,7 +10,6 @@ tests:
   - {series: 'kubepods_alert{alert="oom_loop", cause="pod_limit", setting="limits.memory", namespace="shop", workload_kind="Deployment", workload="web", container="c", pod="a", instance="n1"}', values: '3x9 stale _x6 3x10'}
   - {series: 'kubepods_alert_recommended_bytes{alert="oom_loop", cause="pod_limit", setting="limits.memory", namespace="shop", workload_kind="Deployment", workload="web", container="c", pod="a", instance="n1"}', values: '209715200x9 stale _x6 209715200x10'}
   - {series: 'kubepods_alert{alert="node_oom", cause="node", instance="n1"}', values: '1x9 stale _x6 1x10'}
-  - {series: 'kubepods_alert{alert="node_near_eviction", instance="n1"}', values: '1x9 stale _x6 1x10'}
   promql_expr_test:
   - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[19m30s]))
     eval_time: 20m
@@ -18,7 +17,6 @@ tests:
     - {labels: '{alertname="KubepodsOom"}', value: 20}
     - {labels: '{alertname="KubepodsOomLoop"}', value: 20}
     - {labels: '{alertname="KubepodsNodeOom"}', value: 20}
-    - {labels: '{alertname="KubepodsNodeNearEviction"}', value: 20}
   alert_rule_test:
   - alertname: KubepodsOomLoop
     eval_time: 16m

@@ -13,12 +13,19 @@ final class NodeAlerts {
     static final String NODE = "{{ or $labels.node $labels.instance }}";
     static final String CULPRIT = "{{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}";
 
+    private static final String NODE_OOM_FIX = """
+            {{- if eq $labels.outside_pods "system_service" }} It is outside all pods, so limit it, or raise the kubelet's systemReserved.
+            {{- else if $labels.outside_pods }} The memory was outside all pods, as in the kernel, or a process took it and ended within seconds. Read the node's kernel log.
+            {{- else }} Raise the pods' requests.memory to what they use.{{ end }}""";
+
     private NodeAlerts() {}
 
     private static Rule ofNode(Alert alert) {
-        return new Rule(alert.ruleName(), throughGaps(series(is(alert), SHORT)))
-                .comment(Queries.ABOUT_GAPS)
-                .dashboard(DashboardLinks.NODE + DashboardLinks.TIME_RANGE);
+        return ofNode(alert, series(is(alert), SHORT));
+    }
+
+    private static Rule ofNode(Alert alert, String query) {
+        return new Rule(alert.ruleName(), query).dashboard(DashboardLinks.NODE + DashboardLinks.TIME_RANGE);
     }
 
     private static String victims() {
@@ -32,7 +39,8 @@ final class NodeAlerts {
     static Stream<Rule> ofNodes() {
         String incidents = "Run: kubectl kubepods incidents -A --node " + NODE;
         return Stream.of(
-                ofNode(Alert.NODE_OOM)
+                ofNode(Alert.NODE_OOM, throughGaps(series(is(Alert.NODE_OOM), SHORT)))
+                        .comment(Queries.ABOUT_GAPS)
                         .severity("critical")
                         .summary("Node " + NODE + " killed processes of pods that were within their limits.")
                         .description(
