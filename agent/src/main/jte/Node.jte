@@ -24,8 +24,8 @@
       <input type="hidden" name="all" value="1">
     @endif
     <button name="sort" value="${NodeQuery.label(query.order())}">Filter</button>
-    <span id="silent" role="status" hidden>The agent does not answer, so the list is old.</span>
   </form>
+  <p id="status" role="status"></p>
   <main id="live">
     @template.Made(page.node().time())
     <dl id="summary">

@@ -31,6 +31,7 @@
     @if(spark.highest() > 0)
       <svg class="spark" viewBox="0 0 ${spark.width()} 20" preserveAspectRatio="none" role="img"
           aria-label="throttled in at most ${HumanUnits.percent(spark.highest())} of periods in any ten seconds">
+        <path class="known" d="${spark.known()}"/>
         <path d="${spark.path()}"/>
       </svg>
     @endif

@@ -45,8 +45,8 @@ record Chart(
     static final int TOP = 18;
     static final int BOTTOM = 150;
 
-    /** The width that the text of a mark needs. */
-    private static final int MARK_WIDTH = 75;
+    /** The width that the text of a mark needs on a phone, whose font is larger. */
+    private static final int MARK_WIDTH = 115;
 
     private static final int SPAN_SECONDS = 10;
 

@@ -3,16 +3,32 @@ package io.kubepods.agent.view;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Shares over time as the steps of an SVG path, each 1 wide and up to 20 high. */
-record Sparkline(String path, int width, double highest) {
+/**
+ * Shares over time as the steps of an SVG path, each 1 wide and up to 20 high. An unknown share leaves a gap.
+ *
+ * @param known the background of the known steps, which tells 0 from a gap
+ */
+record Sparkline(String path, String known, int width, double highest) {
     static Sparkline of(List<@Nullable Double> shares) {
         double highest = 0;
-        StringBuilder path = new StringBuilder("M0 20");
-        for (Double each : shares) {
-            double share = each == null ? 0 : each;
-            highest = Math.max(highest, share);
-            path.append('V').append(Math.round(20 * (1 - share))).append("h1");
+        StringBuilder path = new StringBuilder();
+        StringBuilder known = new StringBuilder();
+        boolean isOpen = false;
+        for (int x = 0; x <= shares.size(); x++) {
+            Double share = x < shares.size() ? shares.get(x) : null;
+            if (share != null && !isOpen) {
+                path.append("M" + x + " 20");
+                known.append("M" + x + " 20V0");
+            } else if (share == null && isOpen) {
+                path.append("V20");
+                known.append("H" + x + "V20");
+            }
+            if (share != null) {
+                highest = Math.max(highest, share);
+                path.append('V').append(Math.round(20 * (1 - share))).append("h1");
+            }
+            isOpen = share != null;
         }
-        return new Sparkline(path + "V20", shares.size(), highest);
+        return new Sparkline(path.toString(), known.toString(), shares.size(), highest);
     }
 }

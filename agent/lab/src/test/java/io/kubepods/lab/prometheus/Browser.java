@@ -207,6 +207,13 @@ final class Browser implements AutoCloseable {
         }
     }
 
+    /** Pastes the clipboard into the element that has the focus. */
+    void paste() throws Exception {
+        ObjectNode key = JSON.createObjectNode().put("type", "keyDown");
+        key.putArray("commands").add("paste");
+        call("Input.dispatchKeyEvent", key);
+    }
+
     void screenshot(Path to) throws Exception {
         JsonNode shot = call("Page.captureScreenshot", JSON.createObjectNode().put("format", "png"));
         Files.write(to, Base64.getDecoder().decode(shot.path("data").asString("")));

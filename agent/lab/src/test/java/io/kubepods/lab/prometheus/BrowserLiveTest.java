@@ -10,6 +10,7 @@ import io.kubepods.agent.server.http.PatientServer;
 import io.kubepods.agent.server.http.ServerSecurity;
 import io.kubepods.agent.support.RunningJar;
 import io.kubepods.agent.view.PagePicture;
+import io.kubepods.lab.Lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -29,6 +30,8 @@ class BrowserLiveTest {
     private static final String NAMES = "[...document.querySelectorAll('tbody th b')].map(b => b.textContent).join()";
 
     private static final String MADE = "document.querySelector('.made time').textContent";
+    private static final String IS_SILENT =
+            "(status => status.checkVisibility() && status.innerText.includes('does not answer'))(document.querySelector('[role=status]'))";
     private static final String TIME = "[-\\d]{10} [:\\d]{8} UTC";
     private static final Path PICTURES = Path.of("target/pages");
 
@@ -58,14 +61,37 @@ class BrowserLiveTest {
                 browser.evaluate("(window.list = document.getElementById('live'), " + use.get(0) + ", timers = 0)");
                 browser.until("timers > 2");
                 assertEquals("true", browser.evaluate("list.isConnected"), use.get(0));
+                assertTrue(textOf(browser, "[role=status]").startsWith("Paused"), use.get(0));
                 browser.evaluate(use.get(1));
                 browser.until("!list.isConnected");
+                assertEquals("", textOf(browser, "[role=status]"));
             }
             assertEquals(List.of(), browser.complaints());
 
             demo.stop();
-            browser.until("!document.getElementById('silent').hidden");
+            browser.until(IS_SILENT);
         }
+    }
+
+    @Test
+    void aListInUseSaysThatItsAgentHangs() throws Exception {
+        try (RunningJar demo = RunningJar.start("--demo");
+                Browser browser = new Browser(directory.resolve("profile"))) {
+            browser.open("http://127.0.0.1:" + demo.port() + "/");
+            browser.evaluate("document.querySelector('tbody a').focus()");
+            signal("STOP", demo);
+            try {
+                browser.until(IS_SILENT);
+                browser.screenshot(Files.createDirectories(PICTURES).resolve("silent.png"));
+            } finally {
+                signal("CONT", demo);
+            }
+            browser.until("document.querySelector('[role=status]').innerText.startsWith('Paused')");
+        }
+    }
+
+    private static void signal(String name, RunningJar agent) throws Exception {
+        Lab.check(new ProcessBuilder("sh", "-c", "kill -" + name + " " + agent.pid()));
     }
 
     private interface Visit {
@@ -147,7 +173,7 @@ class BrowserLiveTest {
             click(browser, "thead button", "Of its limit");
             List<Integer> shares = textOf(browser, "td[data-is^=Of]")
                     .lines()
-                    .filter(line -> !line.isBlank())
+                    .filter(line -> !line.isBlank() && !line.startsWith("highest"))
                     .map(line -> Integer.parseInt(line.replaceAll("\\D", "")))
                     .toList();
             assertTrue(shares.size() > 20, shares::toString);
@@ -193,7 +219,14 @@ class BrowserLiveTest {
                                 browser.evaluate(
                                         "JSON.stringify([...document.querySelectorAll('.yaml')].map(each => each.textContent))"))) {
                     JsonNode block = YAMLMapper.shared().readTree(text.asString());
-                    assertTrue(block.size() == 1 && block.findPath("resources").isObject(), text::asString);
+                    boolean isOnlyComments = text.asString()
+                            .lines()
+                            .allMatch(line -> line.strip().startsWith("#"));
+                    assertTrue(
+                            isOnlyComments
+                                    || (block.size() == 1
+                                            && block.findPath("resources").isObject()),
+                            text::asString);
                     if (block.has("spec")) {
                         limits.put(
                                 page.replaceAll(".*%2F(\\w+).*", "$1"),
@@ -205,13 +238,56 @@ class BrowserLiveTest {
                         textOf(browser, "main > p"));
             }
             assertEquals(Map.of("invoices", "1"), limits);
+        });
+    }
 
+    @Test
+    void copyGivesWholeLinesAndSaysSo() throws Exception {
+        visit((browser, url) -> {
             browser.open(url + "/pod?name=basket");
-            browser.evaluate("addEventListener('copy', () => (window.copied = getSelection().toString()))");
             browser.clickWithMouse(".copy");
-            assertEquals(
-                    textOf(browser, ".yaml").strip(),
-                    browser.evaluate("window.copied").strip());
+            assertEquals("Copied", textOf(browser, ".copy"));
+
+            browser.evaluate("document.body.appendChild(document.createElement('textarea')).focus()");
+            browser.paste();
+            String pasted = browser.evaluate("document.activeElement.value");
+            assertEquals(browser.evaluate("document.querySelector('.yaml').textContent"), pasted);
+            assertTrue(pasted.endsWith("\n"), pasted);
+        });
+    }
+
+    @Test
+    void aPhoneCanSort() throws Exception {
+        visit((browser, url) -> {
+            browser.show(390, 800, false);
+            browser.open(url + "/");
+            assertEquals("true", browser.evaluate("document.querySelector('[value=cpu]').checkVisibility()"));
+            browser.clickWithMouse("[value=cpu]");
+            browser.until("location.search.includes('sort=cpu')");
+        });
+    }
+
+    @Test
+    void noLabelOfAKillOverprintsAnotherOnAPhone() throws Exception {
+        visit((browser, url) -> {
+            browser.show(390, 1_400, false);
+            for (String pod : List.of("thumbnails", "recommender", "pricing", "basket")) {
+                browser.open(url + "/pod?name=" + pod);
+                browser.screenshot(Files.createDirectories(PICTURES).resolve("390-" + pod + ".png"));
+                assertEquals("", browser.evaluate("""
+                        [...document.querySelectorAll('figure svg')].flatMap(chart => [...chart.querySelectorAll('.end')]
+                          .filter(label => label.textContent).map(label => label.getBBox())
+                          .filter((box, i, all) => box.x < 0 || (i > 0 && box.x + box.width > all[i - 1].x)).map(box => box.x))"""), pod);
+            }
+        });
+    }
+
+    @Test
+    void aBrokenAddressLeadsBack() throws Exception {
+        visit((browser, url) -> {
+            browser.open(url + "/pod?name=web%2");
+            click(browser, "a[href=\"/\"]", "Go to the node\\'s containers");
+            assertFalse(browser.evaluate(NAMES).isEmpty());
         });
     }
 
