@@ -89,7 +89,8 @@ record NodePage(
 
     private boolean isShortOfMemory() {
         NodeReport.Memory memory = node.memory();
-        Long left = memory.untilEvictionBytes() == null ? memory.availableBytes() : memory.untilEvictionBytes();
+        Long ofKubelet = memory.untilEvictionBytes() == null ? memory.availableBytes() : memory.untilEvictionBytes();
+        Long left = memory.kubeletOverestimates() ? memory.kernelAvailableBytes() : ofKubelet;
         return left != null && memory.totalBytes() != null && left < SHORT_OF_MEMORY * memory.totalBytes();
     }
 
@@ -100,9 +101,7 @@ record NodePage(
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("With problems", withProblems + " of " + HumanUnits.count(selected.size(), "container"));
         facts.put("Open alerts", Integer.toString(alerts(selected).size()));
-        facts.put(
-                "Memory available",
-                HumanUnits.bytes(memory.availableBytes()) + " of " + HumanUnits.bytes(memory.totalBytes()));
+        facts.put("Memory available", TopText.available(memory));
         String left = Objects.equals(memory.untilEvictionBytes(), 0L)
                 ? "none, eviction is due"
                 : HumanUnits.bytes(memory.untilEvictionBytes());

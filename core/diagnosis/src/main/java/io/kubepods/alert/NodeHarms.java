@@ -60,7 +60,7 @@ public final class NodeHarms {
     private static Harm ended(Trigger trigger, String cause, Termination kill) {
         return new Harm.Ended(
                 trigger,
-                AlertLabels.ofNode(trigger.alert(), "", cause, culprit(kill)),
+                AlertLabels.ofNode(trigger.alert(), "", cause, culprit(kill), outsidePods(kill)),
                 "",
                 trigger.leastSeverity(),
                 SpecLimits.NONE,
@@ -69,6 +69,19 @@ public final class NodeHarms {
                 false,
                 null,
                 null);
+    }
+
+    /** A limit that pods share can only be filled by pods. */
+    private static @Nullable String outsidePods(Termination kill) {
+        Shortage shortage = kill.shortage();
+        if (shortage == null || requireNonNull(kill.oom()).cause() != OomCause.NODE) {
+            return null;
+        }
+        if (shortage.unexplainedBytes() != null) {
+            return "unknown";
+        }
+        Shortage.Use culprit = shortage.culprit();
+        return culprit != null && culprit.namesService() ? "system_service" : null;
     }
 
     /** Returns the pod, workload or service that has clearly taken the node's memory; null if there is none. */

@@ -17,6 +17,7 @@ public record NodeReport(
      * @param availableBytes memory.available, as the kubelet computes it for evictions
      * @param evictionThresholdBytes the kubelet evicts pods if less is available; 0 for never
      * @param untilEvictionBytes what is left by either of the kubelet's signals
+     * @param kernelAvailableBytes MemAvailable. The kubelet's value does not subtract what the kernel itself holds, such as ZFS's cache
      */
     public record Memory(
             @Nullable Long totalBytes,
@@ -24,7 +25,16 @@ public record NodeReport(
             @Nullable Long evictionThresholdBytes,
             @Nullable Long untilEvictionBytes,
             @Nullable Long requestedBytes,
-            @Nullable Long limitsBytes) {}
+            @Nullable Long limitsBytes,
+            @Nullable Long kernelAvailableBytes) {
+        /** True if MemAvailable is less than half of the kubelet's value, and a tenth of the node's memory is between them. */
+        public boolean kubeletOverestimates() {
+            return totalBytes != null
+                    && availableBytes != null
+                    && kernelAvailableBytes != null
+                    && availableBytes - kernelAvailableBytes > Math.max(availableBytes / 2, totalBytes / 10);
+        }
+    }
 
     public NodeReport {
         Objects.requireNonNull(time);

@@ -60,6 +60,10 @@ public record Shortage(
             return pods == null ? name.equals(pod) : pods.contains(pod);
         }
 
+        public boolean namesService() {
+            return name.startsWith("/");
+        }
+
         public int replicas() {
             return pods == null ? 1 : pods.size();
         }

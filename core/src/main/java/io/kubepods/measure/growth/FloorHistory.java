@@ -85,6 +85,11 @@ public final class FloorHistory {
         return isGrowing ? found.toTrend(lastBytes) : null;
     }
 
+    /** True if the growth of the {@link #trend} has paused. A trend outlasts a pause of an eighth of its length, because some leaks come in steps. */
+    public boolean isLevel() {
+        return isGrowing && found.isLevel;
+    }
+
     /** Also returns growth that has just stopped: memory cannot grow at a limit, and the last values may be from after the kill. */
     public @Nullable Trend trendBeforeEnd() {
         boolean isRecent = found.seconds > 0 && second - foundAt <= Math.max(60, found.seconds / 4);

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isAgain true if it grew about as fast before its last OOM kill
  * @param bound the program's option at which the growth should stop. The room is then that below it
+ * @param isLevel true if the growth has paused, so that {@code secondsLeft} is no forecast
  */
 public record Forecast(
         Trend trend,
@@ -14,7 +15,8 @@ public record Forecast(
         long secondsLeft,
         Urgency urgency,
         boolean isAgain,
-        @Nullable String bound) {
+        @Nullable String bound,
+        boolean isLevel) {
 
     public enum Limit {
         CONTAINER,
@@ -44,19 +46,24 @@ public record Forecast(
                 && trend.bytesPerSecond() < 2 * beforeKill.bytesPerSecond()
                 && beforeKill.bytesPerSecond() < 2 * trend.bytesPerSecond();
         if (isAgain) {
-            return new Forecast(trend, room, left, Urgency.WARNING, true, null);
+            return new Forecast(trend, room, left, Urgency.WARNING, true, null, false);
         }
         Urgency urgency = Urgency.of(trend.seconds(), (double) left, 1 - (double) free / room.limitBytes);
         if (urgency == null) {
             return null;
         }
-        return new Forecast(trend, room, left, trend.mayGrowBy(free) ? urgency : Urgency.DISTANT, false, null);
+        return new Forecast(trend, room, left, trend.mayGrowBy(free) ? urgency : Urgency.DISTANT, false, null, false);
     }
 
     /** For growth that an option of the program should stop before any limit. */
     public static Forecast towards(Trend trend, String option, long boundBytes) {
         Room room = Room.ofContainer(trend, boundBytes);
-        return new Forecast(trend, room, trend.secondsFor(Math.max(0, room.freeBytes)), Urgency.DISTANT, false, option);
+        return new Forecast(
+                trend, room, trend.secondsFor(Math.max(0, room.freeBytes)), Urgency.DISTANT, false, option, false);
+    }
+
+    public Forecast levelledOff() {
+        return new Forecast(trend, room, secondsLeft, urgency, isAgain, bound, true);
     }
 
     public boolean isWarning() {

@@ -21,6 +21,11 @@ public final class TrendFinder implements FloorHistory.Visitor {
     /** Three thirds of two parts each, and a last part. Its floor is not certain yet, because a collection may still come. */
     private static final int PARTS = 7;
 
+    /** Growth has levelled off if it has paused for this long, and for as long as it took to add this share of the use. */
+    private static final int LEVEL_SECONDS = 300;
+
+    private static final double LEVEL_SHARE = 0.01;
+
     /** The known slots, newest first. */
     private final int[] ages = new int[FloorHistory.RINGS * FloorHistory.SLOTS];
 
@@ -36,6 +41,7 @@ public final class TrendFinder implements FloorHistory.Visitor {
         long peak;
         double rate;
         long rest;
+        boolean isLevel;
 
         Trend toTrend(long lastBytes) {
             return new Trend(from, to, seconds, Math.max(peak, lastBytes), rate, rest < 0 ? null : rest);
@@ -71,6 +77,7 @@ public final class TrendFinder implements FloorHistory.Visitor {
                 found.peak = highestSince(ages[start] / PARTS);
                 found.rate = rate;
                 found.rest = rest(start);
+                found.isLevel = isLevel(rate);
             }
         }
         return longerRate > 0;
@@ -93,6 +100,11 @@ public final class TrendFinder implements FloorHistory.Visitor {
                 && third >= (isMild ? 0.5 : 0.7) * first
                 && last >= (isMild ? 0.05 : 0.25) * mean;
         return isSteady ? (second + third) / (4 * part) : 0;
+    }
+
+    private boolean isLevel(double rate) {
+        double seconds = Math.max(LEVEL_SECONDS, LEVEL_SHARE * floors[0] / rate);
+        return seconds < ages[size - 1] && floors[0] - floorAt(seconds) < 0.1 * rate * seconds;
     }
 
     /** @param third from 1 for the oldest to 3 */

@@ -30,6 +30,11 @@ final class Lookups {
         return line(aggregation.formatted(lately(selector, LABELS)), LABELS, words);
     }
 
+    /** Reads only the series that the agents export now. */
+    static String current(String aggregation, String selector, String words) {
+        return line(aggregation.formatted(now(selector, LABELS)), LABELS, words);
+    }
+
     /** Names a pod and its node, because the harm may be on only one node. A scrape may add no label node. */
     static String existingPod(String alerts) {
         return line(existing(alerts), LABELS_OF_POD, "One of the pods is " + POD);
@@ -41,7 +46,8 @@ final class Lookups {
         return line(
                 existing(alerts),
                 LABELS_OF_POD,
-                "One of the pods is " + POD + "{{ else }}" + line(earlier, LABELS_OF_POD, "One of the pods was " + POD));
+                "One of the pods is " + POD + "{{ else }}"
+                        + line(earlier, LABELS_OF_POD, "One of the pods was " + POD));
     }
 
     private static String existing(String alerts) {

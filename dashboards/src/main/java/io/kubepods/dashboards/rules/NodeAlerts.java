@@ -47,7 +47,7 @@ final class NodeAlerts {
                                 "All pods together, or the node itself, had no memory left ({{ $labels.cause }}).",
                                 victims(),
                                 CULPRIT,
-                                "Raise the pods' requests.memory to what they use.",
+                                NODE_OOM_FIX,
                                 incidents),
                 ofNode(Alert.NODE_NEAR_EVICTION)
                         .summary("The kubelet of " + NODE + " will soon evict pods, because memory is short.")

@@ -87,7 +87,8 @@ public final class NodeReporter {
                 Known.amount(node.memory().evictionThreshold()),
                 Known.amount(node.memory().untilEviction()),
                 Known.amount(node.totals().requests().memoryBytes()),
-                Known.amount(node.totals().limits().memoryBytes()));
+                Known.amount(node.totals().limits().memoryBytes()),
+                Known.amount(node.memory().available()));
         return new NodeReport(
                 diagnoses.now(),
                 node.kernel(),

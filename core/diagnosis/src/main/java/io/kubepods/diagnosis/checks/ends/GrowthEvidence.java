@@ -58,7 +58,10 @@ final class GrowthEvidence {
         OomIncident oom = end.oom();
         Trend trend =
                 end.containers().isEmpty() ? null : trend(end, end.containers().get(0));
-        if (oom == null || trend == null || !Value.isNumber(oom.limitBytes())) {
+        if (oom == null
+                || trend == null
+                || !Value.isNumber(oom.limitBytes())
+                || end.workloadOrNone().runsGuest()) {
             return false;
         }
         return 2 * trend.peakBytes() >= oom.limitBytes() && !Value.isNumber(oom.unattributedBytes());

@@ -39,8 +39,12 @@ public final class PodMemoryNearLimit implements Check {
         double share = MemoryNearLimit.share(pod.workingSetBytes(), null, null, limit);
         MemoryParts users = new MemoryParts();
         facts.running().forEach(each -> users.add(each.memory().workingSetBytes(), "in container " + each.container()));
-        return Result.of(Problem.titled("at " + percent(share) + " of the pod's memory limit of " + limit(limit))
-                .severity(MemoryNearLimit.severity(share, facts))
+        Problem.Builder problem =
+                Problem.titled("at " + percent(share) + " of the pod's memory limit of " + limit(limit));
+        if (MemoryNearLimit.isFilledByGuest(facts)) {
+            return Result.of(problem.evidence(MemoryNearLimit.OF_GUEST));
+        }
+        return Result.of(problem.severity(MemoryNearLimit.severity(share, facts))
                 .evidence(users.sentence(pod.workingSetBytes(), "in its working set"))
                 .fix("Find out what fills the memory.")
                 .then(Raise.podMemory(source, Raise.When.IF_NEEDED))
