@@ -46,7 +46,7 @@
   @if(isRunning)
     <h2>Recommended resources</h2>
     @if(page.pod().recommended().isEmpty())
-      <p>None yet. It takes ten minutes without a restart.</p>
+      <p>${page.pod().runsInSandbox() ? "None, because the agent cannot measure its containers." : "None yet. It takes ten minutes without a restart."}</p>
     @else
       !{var ofPod = AdviceText.podResources(page.pod().recommended());}
       @if(!ofPod.isEmpty())

@@ -37,7 +37,7 @@
     @endif
   </td>
   @template.Cell("CPU", HumanUnits.cores(row.cpu().cores()) + cpuLimit)
-  <td data-is="${row.running() ? "Memory" : null}">${HumanUnits.bytes(row.memory().workingSetBytes()) + memoryLimit}
+  <td data-is="${row.memory().workingSetBytes() == null && memoryLimit.isEmpty() ? null : "Memory"}">${HumanUnits.bytes(row.memory().workingSetBytes()) + memoryLimit}
     @if(ContainerTable.hadSpike(row.memory()))
       <div>highest ${HumanUnits.bytes(row.memory().workingSetMaxBytes())}</div>
     @endif
@@ -50,6 +50,9 @@
           <rect class="${segment.cssClass()}" x="${segment.x()}" width="${segment.width()}" height="6"/>
         @endfor
       </svg>
+    @endif
+    @if(!ContainerTable.highestShare(row).isEmpty())
+      <div>highest ${ContainerTable.highestShare(row)}</div>
     @endif
   </td>
   @template.Cell(title = "OOMs", value = row.ooms() == null || row.ooms() == 0 ? "" : row.ooms().toString())

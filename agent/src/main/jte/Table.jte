@@ -27,7 +27,7 @@
   </tbody>
 </table></div>
 <p class="legend">
-  Memory: <i class="a"></i> anonymous, <i class="s"></i> shared, <i class="k"></i> kernel, <i class="c"></i> page cache. Its highest value is that of the last ten minutes, with short spikes.
+  Memory: <i class="a"></i> anonymous, <i class="s"></i> shared, <i class="k"></i> kernel, <i class="c"></i> page cache. The highest values are those of the last ten minutes, with short spikes. The highest share leaves out page cache.
   @if(table.hasRanks())
     OOM kill order: the kernel kills 1 first if the node runs out of memory.
     Eviction order: the kubelet evicts 1 first when memory becomes short.

@@ -38,4 +38,15 @@ class ExitLoopTest extends AlertScenario {
 
         assertEquals(List.of(), spans());
     }
+
+    /** The agent keeps only five records of a container. */
+    @Test
+    void theProblemCountsAsFarAsItsAlert() throws IOException {
+        TestPod pod = node.run("shop", "api-0");
+        node.pass(30);
+        node.repeat(9, 120, () -> pod.restart(1, "Error"));
+
+        assertExplains("api-0", "It happened 9 times");
+        assertExplains("api-0", "(at least 9 times, last");
+    }
 }

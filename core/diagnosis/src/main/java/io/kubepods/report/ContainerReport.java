@@ -85,6 +85,7 @@ public record ContainerReport(
     /**
      * @param workingSetMaxBytes the highest working set of the last ten minutes, with short spikes
      * @param cacheBytes page cache without shmem
+     * @param unreclaimableMaxRatio the highest share of the limit in those ten minutes, without what the kernel can free
      */
     public record Memory(
             @Nullable Long usageBytes,
@@ -94,8 +95,9 @@ public record ContainerReport(
             @Nullable Long anonBytes,
             @Nullable Long shmemBytes,
             @Nullable Long kernelBytes,
-            @Nullable Long cacheBytes) {
-        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null, null);
+            @Nullable Long cacheBytes,
+            @Nullable Double unreclaimableMaxRatio) {
+        public static final Memory UNKNOWN = new Memory(null, null, null, null, null, null, null, null, null);
 
         /** The working set divided by the limit. */
         public @Nullable Double ratio() {

@@ -1,5 +1,6 @@
 package io.kubepods.tracking;
 
+import io.kubepods.alert.AlertStatus;
 import io.kubepods.alert.Harm;
 import io.kubepods.alert.PodHarms;
 import io.kubepods.diagnosis.Acceptance;
@@ -12,6 +13,7 @@ import io.kubepods.diagnosis.RaiseValues;
 import io.kubepods.diagnosis.checks.storage.LastDiskUse;
 import io.kubepods.ends.termination.Recovery;
 import io.kubepods.ends.termination.Termination;
+import io.kubepods.ends.termination.TerminationLog;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,7 +49,15 @@ public final class NodeDiagnosis {
     /** The ids of the checks that have thrown, by the uid of the pod. */
     private final Map<String, Set<String>> failedChecks = new HashMap<>();
 
-    public NodeDiagnosis(DiagnosisInputs inputs, Blames blames, List<Termination> terminations, Instant now) {
+    private final Supplier<List<AlertStatus>> alerts;
+
+    public NodeDiagnosis(
+            DiagnosisInputs inputs,
+            Blames blames,
+            List<Termination> terminations,
+            Supplier<List<AlertStatus>> alerts,
+            Instant now) {
+        this.alerts = alerts;
         model = inputs.model();
         advisor = inputs.advisor();
         pods = inputs.pods();
@@ -157,10 +168,32 @@ public final class NodeDiagnosis {
         }
         Pod pod = pods.apply(uid);
         List<Termination> records = own.stream().map(EndProblems.Judged::end).toList();
-        return EndProblems.summarize(own).stream()
+        List<Problem> kinds = EndProblems.summarize(own);
+        return kinds.stream()
+                .map(problem -> withCountOfAlert(problem, kinds, namespace, name))
                 .map(problem -> LastDiskUse.addTo(problem, records, model.diskSpace()))
                 .map(problem -> pod == null ? problem : Acceptance.apply(problem, pod.accepted()))
                 .toList();
+    }
+
+    /** The log keeps only the last records of a container, but its alert counts on. That count does not tell exit codes apart. */
+    private Problem withCountOfAlert(Problem problem, List<Problem> kinds, String namespace, String name) {
+        if (problem.count() < TerminationLog.MAX_OF_CONTAINER
+                || kinds.stream()
+                        .anyMatch(each ->
+                                !each.equals(problem) && Objects.equals(each.container(), problem.container()))) {
+            return problem;
+        }
+        int counted = alerts.get().stream()
+                .filter(each -> each.countsTerminations()
+                        && each.labels().namespace().equals(namespace)
+                        && each.labels().pod().equals(name)
+                        && each.labels().container().equals(problem.container())
+                        && each.labels().problem().equals(problem.id()))
+                .mapToInt(each -> (int) each.value())
+                .max()
+                .orElse(0);
+        return problem.toBuilder().count(Math.max(problem.count(), counted)).build();
     }
 
     /** Includes the terminations of earlier pods with this name. */
@@ -186,8 +219,9 @@ public final class NodeDiagnosis {
 
     private EndProblems.Since since(Termination end) {
         PodState state = model.findPod(end.podUid());
-        boolean runs =
-                state != null && model.shownContainersOf(state).stream().anyMatch(each -> end.concerns(each.name()));
+        boolean runs = state != null
+                && (model.shownContainersOf(state).stream().anyMatch(each -> end.concerns(each.name()))
+                        || state.containersInSandbox().stream().anyMatch(end::concerns));
         return EndProblems.since(end, pods.apply(end.podUid()), runs, now);
     }
 }

@@ -7,6 +7,10 @@ public final class MemoryHistory {
 
     private final Ring seconds = new Ring();
     private final Ring spans = new Ring();
+
+    /** Of the limit, without what the kernel can free. */
+    private final Ring shares = new Ring();
+
     private final long origin;
 
     /** @param now {@link System#nanoTime()} of a tick */
@@ -15,9 +19,17 @@ public final class MemoryHistory {
     }
 
     public void add(long nanos, long bytes) {
-        long second = Math.round((double) (nanos - origin) / SECOND);
+        long second = second(nanos);
         seconds.add(second, (float) bytes);
         spans.add(Math.floorDiv(second, SPAN), (float) bytes);
+    }
+
+    public void addShare(long nanos, double share) {
+        shares.add(Math.floorDiv(second(nanos), SPAN), (float) share);
+    }
+
+    private long second(long nanos) {
+        return Math.round((double) (nanos - origin) / SECOND);
     }
 
     /** Adds a lower bound, unless the values of that time were higher anyway. */
@@ -30,11 +42,20 @@ public final class MemoryHistory {
 
     /** The highest value of the last ten minutes, in bytes; 0 if there is none. */
     public long highest() {
+        return (long) highest(spans);
+    }
+
+    /** The highest share of the last ten minutes; 0 if there is none. */
+    public double highestShare() {
+        return highest(shares);
+    }
+
+    private float highest(Ring ring) {
         float highest = 0;
         for (long span = spans.oldest(); span < spans.oldest() + Ring.SLOTS; span++) {
-            highest = spans.get(span) > highest ? spans.get(span) : highest;
+            highest = ring.get(span) > highest ? ring.get(span) : highest;
         }
-        return (long) highest;
+        return highest;
     }
 
     /** In bytes. */

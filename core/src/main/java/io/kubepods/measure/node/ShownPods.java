@@ -120,7 +120,10 @@ final class ShownPods {
         for (PodState pod : sameName) {
             for (ContainerState container : pod.containers()) {
                 container.setShown(false);
-                if (!container.isSandbox() && !container.isStarting() && !container.isReplaced()) {
+                if (!container.isSandbox()
+                        && !container.isStarting()
+                        && !container.isPlaceholder()
+                        && !container.isReplaced()) {
                     newest.merge(container.name(), container, ShownPods::replaceOlder);
                 }
             }

@@ -97,6 +97,15 @@ public record Pod(
                 .anyMatch(each -> each.current() && each.name().equals(containerName));
     }
 
+    /** True if the status says that this container runs. */
+    public boolean isRunning(String containerName) {
+        return containers.values().stream()
+                .anyMatch(each -> each.current()
+                        && each.name().equals(containerName)
+                        && each.startedAt() != null
+                        && each.exit() == null);
+    }
+
     /** True if the current instance of a container has ended with exit code 0. */
     public boolean hasSucceeded(String containerName) {
         return containers.values().stream()

@@ -28,7 +28,7 @@ public final class NotRunning implements Check {
         return new Kind(
                         ID,
                         Scope.CONTAINER,
-                        "A container is in the state Waiting with an error, or has been in that state for two minutes. The plugin reports this as `not_started`. If a container has no cgroup and the agent knows no reason, this is only a note.",
+                        "A container is in the state Waiting with an error, or has been in that state for two minutes. The plugin reports this as `not_started`. If a container has no cgroup and the agent knows no reason, this is only a note. In a sandbox such as Kata or gVisor, the pod's status decides.",
                         FIX)
                 .with(Trait.OF_STATUS, Trait.FOLLOWS_TERMINATION, Trait.IN_CURRENT_LOG)
                 .alerts(Trigger.STAYS_DOWN);
@@ -53,6 +53,10 @@ public final class NotRunning implements Check {
         }
         Pod pod = facts.pod();
         String name = Objects.requireNonNull(facts.container());
+        if (facts.inSandbox().contains(name)) {
+            return Result.unknown(
+                    "the containers' CPU and memory", "they have no cgroups of their own, as in a sandbox");
+        }
         boolean isMain = facts.spec().isMain(name);
         if (pod == null || !isMain || facts.isRunning() || pod.hasSucceeded(name)) {
             return Result.FINE;

@@ -131,6 +131,14 @@ public final class NodeReporter {
             Diagnosis diagnosis = byPod.computeIfAbsent(container.pod(), diagnoses::of);
             containers.add(running(container, name, past, diagnosis.about(name.container), now));
         }
+        for (PodState state : model.shownPods()) {
+            for (String container : state.containersInSandbox()) {
+                Name name = new Name(state.namespace(), state.name(), container);
+                Past past = Objects.requireNonNullElseGet(pasts.remove(name), Past::new);
+                Diagnosis diagnosis = byPod.computeIfAbsent(state, diagnoses::of);
+                containers.add(inSandbox(state, name, past, diagnosis.about(container), now));
+            }
+        }
         pasts.forEach((name, past) -> {
             Pod pod = diagnoses.pod(past.podUid);
             if (isMissed(name, past, pod, now)) {
@@ -228,6 +236,14 @@ public final class NodeReporter {
                 .build();
     }
 
+    private static ContainerReport inSandbox(PodState pod, Name name, Past past, Diagnosis diagnosis, Instant now) {
+        return row(name, past)
+                .state(pod.qosClass(), true)
+                .verdict(diagnosis.severity(), titles(diagnosis, now).toList(), diagnosis.problems())
+                .ranks(null, Known.positive(pod.evictionRank()))
+                .build();
+    }
+
     /** A container without a cgroup, such as one in CrashLoopBackOff. */
     private static ContainerReport stopped(
             Name name, Past past, @Nullable Pod pod, @Nullable PodState state, Diagnosis diagnosis, Instant now) {
@@ -278,7 +294,8 @@ public final class NodeReporter {
                 Known.amount(sample.memoryStat(MemoryStat.ANON)),
                 Known.amount(shmem),
                 Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
-                Known.amount(file < 0 ? Value.ABSENT : Math.max(0, file - Math.max(0, shmem))));
+                Known.amount(file < 0 ? Value.ABSENT : Math.max(0, file - Math.max(0, shmem))),
+                peaks == null || peaks.highestShare() == 0 ? null : Math.round(1_000 * peaks.highestShare()) / 1e3);
     }
 
     private static PodLimits podLimits(ContainerState container) {
