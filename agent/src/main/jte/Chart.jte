@@ -24,7 +24,7 @@
     @endfor
     <path class="line" d="${chart.line()}"/>
     @for(var mark : chart.marks())
-      <path class="mark" d="M${mark.position()} 2V${Chart.BOTTOM}"/>
+      <path class="mark" d="M${mark.position()} ${mark.text().isEmpty() ? Chart.TOP : 2}V${Chart.BOTTOM}"/>
       <text class="end" x="${mark.position() - 4}" y="12" text-anchor="end">${mark.text()}</text>
     @endfor
     @for(var level : chart.levels())
