@@ -31,12 +31,13 @@
     @if(spark.highest() > 0)
       <svg class="spark" viewBox="0 0 ${spark.width()} 20" preserveAspectRatio="none" role="img"
           aria-label="throttled in at most ${HumanUnits.percent(spark.highest())} of periods in any ten seconds">
+        <path class="known" d="${spark.known()}"/>
         <path d="${spark.path()}"/>
       </svg>
     @endif
   </td>
   @template.Cell("CPU", HumanUnits.cores(row.cpu().cores()) + cpuLimit)
-  <td data-is="${row.running() ? "Memory" : null}">${HumanUnits.bytes(row.memory().workingSetBytes()) + memoryLimit}
+  <td data-is="${row.memory().workingSetBytes() == null && memoryLimit.isEmpty() ? null : "Memory"}">${HumanUnits.bytes(row.memory().workingSetBytes()) + memoryLimit}
     @if(ContainerTable.hadSpike(row.memory()))
       <div>highest ${HumanUnits.bytes(row.memory().workingSetMaxBytes())}</div>
     @endif
@@ -49,6 +50,9 @@
           <rect class="${segment.cssClass()}" x="${segment.x()}" width="${segment.width()}" height="6"/>
         @endfor
       </svg>
+    @endif
+    @if(!ContainerTable.highestShare(row).isEmpty())
+      <div>highest ${ContainerTable.highestShare(row)}</div>
     @endif
   </td>
   @template.Cell(title = "OOMs", value = row.ooms() == null || row.ooms() == 0 ? "" : row.ooms().toString())

@@ -3,6 +3,7 @@ package io.kubepods.dashboards.rules;
 import static io.kubepods.dashboards.rules.Queries.SHORT;
 import static io.kubepods.dashboards.rules.Queries.is;
 import static io.kubepods.dashboards.rules.Queries.series;
+import static io.kubepods.dashboards.rules.Queries.throughGaps;
 
 import io.kubepods.diagnosis.Alert;
 import java.util.stream.Stream;
@@ -12,30 +13,41 @@ final class NodeAlerts {
     static final String NODE = "{{ or $labels.node $labels.instance }}";
     static final String CULPRIT = "{{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}";
 
+    private static final String NODE_OOM_FIX = """
+            {{- if eq $labels.outside_pods "system_service" }} It is outside all pods, so limit it, or raise the kubelet's systemReserved.
+            {{- else if $labels.outside_pods }} The memory was outside all pods, as in the kernel, or a process took it and ended within seconds. Read the node's kernel log.
+            {{- else }} Raise the pods' requests.memory to what they use.{{ end }}""";
+
     private NodeAlerts() {}
 
     private static Rule ofNode(Alert alert) {
-        return new Rule(alert.ruleName(), series(is(alert), SHORT))
-                .dashboard(DashboardLinks.NODE + DashboardLinks.TIME_RANGE);
+        return ofNode(alert, series(is(alert), SHORT));
+    }
+
+    private static Rule ofNode(Alert alert, String query) {
+        return new Rule(alert.ruleName(), query).dashboard(DashboardLinks.NODE + DashboardLinks.TIME_RANGE);
     }
 
     private static String victims() {
+        String pods = "max by (namespace, pod) (%s)"
+                .formatted(series(is(Alert.NODE_OOM_VICTIM) + ", cluster=%q, instance=%q", SHORT));
         return """
-                {{- range printf `topk(3, max by (namespace, pod) (%s))` (index $labels "cluster") (index $labels "instance") | query }} \
-                It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}""".formatted(series(is(Alert.NODE_OOM_VICTIM) + ", cluster=%q, instance=%q", SHORT));
+                {{- range printf `topk(3, %1$s)` %2$s | query }} It killed {{ .Labels.namespace }}/{{ .Labels.pod }}.{{ end }}
+                {{- range printf `count(%1$s) > 3` %2$s | query }} In all, it hit {{ .Value }} pods.{{ end }}""".formatted(pods, "(index $labels \"cluster\") (index $labels \"instance\")");
     }
 
     static Stream<Rule> ofNodes() {
         String incidents = "Run: kubectl kubepods incidents -A --node " + NODE;
         return Stream.of(
-                ofNode(Alert.NODE_OOM)
+                ofNode(Alert.NODE_OOM, throughGaps(series(is(Alert.NODE_OOM), SHORT)))
+                        .comment(Queries.ABOUT_GAPS)
                         .severity("critical")
                         .summary("Node " + NODE + " killed processes of pods that were within their limits.")
                         .description(
                                 "All pods together, or the node itself, had no memory left ({{ $labels.cause }}).",
                                 victims(),
                                 CULPRIT,
-                                "Raise the pods' requests.memory to what they use.",
+                                NODE_OOM_FIX,
                                 incidents),
                 ofNode(Alert.NODE_NEAR_EVICTION)
                         .summary("The kubelet of " + NODE + " will soon evict pods, because memory is short.")
