@@ -20,13 +20,18 @@ final class Retries {
     private int count;
     private Duration timeLeft;
 
-    /** @param timeout the longest time to wait in all */
+    /** @param timeout the longest time for all attempts, and the waits between them */
     Retries(Duration timeout) {
         timeLeft = timeout;
     }
 
-    /** Waits, and returns true if the request is to be repeated. */
-    boolean waitAfter(ApiException failure) throws InterruptedException {
+    /**
+     * Waits, and returns true if the request is to be repeated.
+     *
+     * @param took the time of the failed attempt. The JDK sometimes gives a closed connection as the cause of a timeout
+     */
+    boolean waitAfter(ApiException failure, Duration took) throws InterruptedException {
+        timeLeft = timeLeft.minus(took);
         Duration delay = delay(failure).orElse(null);
         if (delay == null || ++count > MAX_RETRIES || delay.compareTo(timeLeft) > 0) {
             return false;

@@ -1,8 +1,11 @@
 package io.kubepods.agent.kubernetes.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,9 +16,18 @@ class RetriesTest {
         Retries retries = new Retries(Duration.ofMillis(timeoutMillis));
         ApiException failure = new ApiException(status, "", Duration.ofMillis(1));
         int count = 0;
-        while (retries.waitAfter(failure)) {
+        while (retries.waitAfter(failure, Duration.ZERO)) {
             count++;
         }
         assertEquals(expected, count);
+    }
+
+    @Test
+    void aTimeoutIsNotRepeatedEvenIfItsCauseIsAClosedConnection() throws InterruptedException {
+        Duration timeout = Duration.ofSeconds(2);
+        ApiException failure =
+                new ApiException(ApiException.Reason.CONNECTION, "", new IOException("connection closed locally"));
+
+        assertFalse(new Retries(timeout).waitAfter(failure, timeout));
     }
 }
