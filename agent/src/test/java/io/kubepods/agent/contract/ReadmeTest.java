@@ -40,13 +40,14 @@ class ReadmeTest {
     void theSeriesInTheReadmeAreThoseOfTheDemo() throws IOException {
         ByteArrayOutputStream page = new ByteArrayOutputStream();
         Format.TEXT.write(new NodeMetrics(Diagnosed.of(StartedDemo.sampler())), page);
-        String lines = page.toString(StandardCharsets.UTF_8)
-                .lines()
-                .filter(line ->
-                        line.matches("kubepods_container_cpu_throttle_(ratio|delay_seconds)\\{container=\"suggest\".*")
-                                || line.matches("kubepods_ooms_total\\{.*container=\"basket\".*} [1-9].*"))
+        String lines = Stream.of(
+                        "kubepods_container_cpu_throttle_ratio\\{container=\"suggest\".*",
+                        "kubepods_container_memory_working_set_bytes\\{container=\"basket\".*",
+                        "kubepods_ooms_total\\{.*container=\"basket\".*} [1-9].*",
+                        "kubepods_container_cpu_throttle_delay_seconds\\{container=\"suggest\".*")
+                .flatMap(series -> page.toString(StandardCharsets.UTF_8).lines().filter(line -> line.matches(series)))
                 .collect(Collectors.joining("\n"));
-        assertEquals(3, lines.lines().count(), lines);
+        assertEquals(4, lines.lines().count(), lines);
         check(Path.of("../README.md"), "series", "```\n" + lines + "\n```\n");
     }
 

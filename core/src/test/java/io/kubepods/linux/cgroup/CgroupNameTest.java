@@ -242,18 +242,18 @@ class CgroupNameTest {
     /** Lines of /proc/PID/cgroup and the kernel log, with the cgroup that they name. */
     @ParameterizedTest
     @CsvSource({
-        // V27: a zombie process of a removed container
+        // A zombie process of a removed container
         "0::/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod{V}.slice/cri-containerd-{C}.scope (deleted), UNKNOWN, POD",
-        // V28, V29: a sibling and the process itself, seen from its own cgroup namespace
+        // A sibling and the process itself, seen from its own cgroup namespace
         "0::/../cri-containerd-{C}.scope, OUTSIDE, OUTSIDE",
         "0::/, OUTSIDE, OUTSIDE",
-        // V30 is aStaticPodOfAKindNode; V32: crun's second level, CRI-O's conmon, a dropped sandbox
+        // crun's second level, CRI-O's conmon, a dropped sandbox
         "/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod{V}.slice/crio-{C}.scope/container, INNER, INNER",
         "/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod{V}.slice/crio-conmon-{C}.scope, RUNTIME, POD",
         "/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod{V}.slice/crio-{C}, RUNTIME, POD",
-        // V33: two drivers
+        // Two drivers
         "/system.slice/containerd.service/kubepods-burstable-pod{V}.slice:cri-containerd:{C}, CONTAINER, CONTAINER",
-        // V34: a mount
+        // A mount
         "/system.slice/run-containerd-io.containerd.runtime.v1.linux-k8s.io-{C}-rootfs.mount, OUTSIDE, OUTSIDE",
     })
     void vectorsV27ToV34(String path, Role role, Role owner) {

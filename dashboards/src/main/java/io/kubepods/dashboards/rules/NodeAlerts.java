@@ -105,6 +105,6 @@ final class NodeAlerts {
                         .summary(
                                 "The alerts about pods are off, because the scrape of the job {{ $labels.job }} replaces their namespace.")
                         .description(
-                                "Set honor_labels. On OpenShift, use the platform's monitoring instead of that for user workloads."));
+                                "Set honor_labels. If your Prometheus has overrideHonorLabels, drop the target label namespace, as the runbook shows. On OpenShift, use the platform's monitoring instead of that for user workloads."));
     }
 }

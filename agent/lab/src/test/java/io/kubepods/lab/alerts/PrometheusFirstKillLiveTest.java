@@ -3,15 +3,12 @@ package io.kubepods.lab.alerts;
 import io.kubepods.Repository;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
-import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -102,19 +99,16 @@ class PrometheusFirstKillLiveTest {
 
     @Test
     void theKillOfADeletedPodCountsForItsTeam() throws IOException, InterruptedException {
-        int deletedAt = node.scrapes.size();
-        pod.killProcess().delete();
+        TestPod orders = node.create("StatefulSet", "shop", "orders-0")
+                .withTeam("orders")
+                .start();
+        node.pass(120);
+        orders.killProcess().delete();
         node.idle(1_200);
 
         SimulatedRuler ruler = new SimulatedRuler(Rules.PLAIN);
-        Sample team =
-                new Sample("kube_pod_labels", Map.of("namespace", "shop", "pod", "api-0", "label_team", "orders"), 1);
-        for (int i = 0; i < node.scrapes.size(); i++) {
-            List<Sample> scrape = new ArrayList<>(Exposition.of(node.scrapes.get(i), "kubepods_ooms_total"));
-            scrape.addAll(i < deletedAt ? List.of(team) : List.of());
-            ruler.add(scrape, node.start);
-        }
-        ruler.expect(query("docs/queries.md", "# kube-state-metrics"), "{label_team=\"orders\"}");
+        node.scrapes.forEach(scrape -> ruler.add(scrape, node.start));
+        ruler.expect("(" + query("docs/queries.md", "# needs the label team") + ") > 0", "{label_team=\"orders\"}");
         ruler.check(directory);
     }
 

@@ -28,7 +28,7 @@ class PrometheusQueriesLiveTest {
                 .flatMap(block -> Stream.of(block.group(1).split("\n\n", -1)))
                 .filter(query -> profile.equals("full") || !query.startsWith("# cAdvisor"))
                 .filter(query -> !profile.equals("essential") || !query.startsWith("# needs the profile lean"))
-                .filter(query -> !query.startsWith("# kube-state-metrics")
+                .filter(query -> !query.startsWith("# needs the label team")
                         && !query.endsWith("[1h])) > 0")) // PrometheusFirstKillLiveTest has both
                 .toList();
         String jobs = """

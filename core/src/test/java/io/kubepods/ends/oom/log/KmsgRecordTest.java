@@ -29,7 +29,7 @@ class KmsgRecordTest {
     @CsvSource({
         "'6,392,4393760,-;oom-kill:x', 6, 392, 4393760, false, true, oom-kill:x",
         "'4,462,6007535,c;/a,task=x', 4, 462, 6007535, true, true, '/a,task=x'",
-        // V19, and fields of future kernels
+        // The caller (CONFIG_PRINTK_CALLER), and fields of future kernels
         "'6,3057,12345678,-,caller=T9694;oom-kill:x', 6, 3057, 12345678, false, true, oom-kill:x",
         "'6,3057,12345678,c,caller=C0,future=1;x;y', 6, 3057, 12345678, true, true, x;y",
         "'12,368,4626953,-;plain user message', 12, 368, 4626953, false, false, plain user message",

@@ -69,7 +69,6 @@ class OomLogReaderTest {
         noErrors();
     }
 
-    /** V26. */
     @Test
     void continuesAfterOverwrittenRecords() {
         reads("6,370,1,-;x", Errno.EPIPE, kill(2_230, 7));

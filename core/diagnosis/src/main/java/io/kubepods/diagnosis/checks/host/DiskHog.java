@@ -19,7 +19,8 @@ public final class DiskHog implements Check {
         return new Kind(
                         "disk_hog",
                         Scope.POD,
-                        "Other pods wait for a disk that is busy at least half of the time, and this pod causes two thirds of its load.",
+                        "Other pods wait for a disk that is busy at least half of the time, and this pod causes two thirds of its load."
+                                + " The kernel does not say which disk a task waits for. So if NFS is slow, the agent may wrongly blame a local disk.",
                         FIX)
                 .with(Trait.HARMS_NODE);
     }
