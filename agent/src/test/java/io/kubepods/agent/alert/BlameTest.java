@@ -83,7 +83,7 @@ class BlameTest extends CrowdedScenario {
                         .map(each -> each.field() + " " + each.to())
                         .toList());
         assertEquals("7500m", node.spans().get(0).firstToSet());
-        assertExplains("encoder-0", "# as now; its work can wait, so it leaves CPUs to other pods");
+        assertExplains("encoder-0", "# as now; if its work can wait, this leaves CPUs to other pods");
         assertExplains("encoder-0", "# cpu: 7500m # only if its work can wait, and with the annotation");
         assertExplains("encoder-0", "Waiting for CPUs: shop/web0, shop/web1, shop/web2, shop/web3 and shop/web4.");
     }
