@@ -120,6 +120,7 @@ class PodWatcherTest extends WatcherScenario {
         server.put(pod("b", "api-1", ID));
         server.failWith(0);
         awaitName("b", "api-1");
+        watcher.refresh(); // takes the store's lock, so the list has also marked the missing pod
         awaitName("a", "api-0");
         now.addAndGet(PodStore.GRACE.toNanos());
         watcher.refresh();
