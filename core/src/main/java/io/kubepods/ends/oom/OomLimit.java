@@ -132,9 +132,10 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
                 levels++;
             }
         }
-        boolean isUnseen = levels == 0 && (container.parent == null || container.pod == null);
-        boolean wasPodRemoved = container.parent != null && container.parent.isRemoved();
-        if (isUnseen || (afterRestart && (levels > 1 || wasPodRemoved))) {
+        CgroupOomCounters pod = container.parent;
+        boolean isUnseen = levels == 0 && (pod == null || container.pod == null);
+        boolean wasPodRemovedUnread = pod != null && pod.isRemoved() && !pod.kills.wasEverRead();
+        if (isUnseen || (afterRestart && (levels > 1 || wasPodRemovedUnread))) {
             return Role.UNKNOWN;
         }
         return lowest == Role.CONTAINER && InnerLimit.wasHit(container) ? Role.NESTED : lowest;

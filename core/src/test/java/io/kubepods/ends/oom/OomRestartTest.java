@@ -130,6 +130,17 @@ class OomRestartTest extends NodeScenario {
     }
 
     @Test
+    void keepsTheCauseIfThePodIsDeletedAfterTheFirstTick() {
+        oom.twoContainers("max");
+        oom.restart();
+        oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
+        oom.tick();
+        oom.remove(podPath(1));
+        oom.settle();
+        assertEquals("1 container_limit=1", oom.shown("shop-0/api"));
+    }
+
+    @Test
     void causeIsUnknownIfSeveralLimitsWereHitDuringTheDowntime() {
         oom.twoContainers("max");
         oom.restart();
