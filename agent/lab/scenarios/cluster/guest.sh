@@ -1,5 +1,5 @@
 #!/bin/bash
-# guest.sh SHARE JAVA_HOME: installs the chart as the README says, and watches it with Prometheus. ClusterLiveTest puts the README's commands and the agent's
+# guest.sh SHARE JAVA_HOME: installs the chart as the README says, and watches it with Prometheus. ClusterLiveTest puts the manual's commands and the agent's
 # paths into SHARE, and checks what this leaves in SHARE/out:
 #
 #   installed/     metrics, OOMs and alerts after the OOM of lab/first. That of lab/old was before the installation
@@ -13,6 +13,7 @@
 #   without-*      the API server's refusals of the agent's pod without the namespace's label, and without the quota
 #   installations  the agent's image after an installation from the packaged chart, and from a git URL with kustomize
 #   cause          the output of the command in the first alert's description
+#   state-*        the state files on the node before and after the manual's commands that remove them
 set -eu
 share=$1 out=$1/out
 cd "$share/../../../.." # the repository
@@ -118,3 +119,11 @@ echo "{resources: ['file:///run/remote//deploy/recommended?timeout=300'],
   images: [{name: kubepods-exporter, newName: docker.io/library/kubepods-exporter, newTag: $version}]}" >overlay/kustomization.yaml
 kubectl apply --validate=false -k overlay >/dev/null
 note_image kustomize
+
+state_files() { find /var/lib -maxdepth 2 -path '/var/lib/kubepods-exporter*'; }
+kubectl -n kubepods-exporter delete daemonset kubepods-exporter >/dev/null
+await has_no_agent
+ctr -n k8s.io images tag docker.io/lab/box:1 docker.io/library/busybox:1.37 >/dev/null
+state_files >"$out/state-before"
+bash -e "$share/remove-state.sh"
+state_files >"$out/state-after"

@@ -70,7 +70,7 @@ class KernelLabThrottlingLiveTest {
 
         for (String unlimited : List.of("5", "6")) {
             assertStalledWithItsPod(lab, container(last, "cpu_stalled_seconds_total", 5, unlimited));
-            assertEquals(Double.NaN, container(last, RATIO, 5, unlimited), "no quota of its own");
+            assertThrottledAsTheKernelSays(lab.text("pod.after"), container(last, RATIO, 5, unlimited));
             assertEquals(Double.NaN, container(last, "cpu_limit_cores", 5, unlimited));
             assertEquals(0.1, container(last, "cpu_effective_limit_cores", 5, unlimited), 1e-9);
         }

@@ -1,5 +1,7 @@
 package io.kubepods.lab.node;
 
+import java.util.regex.Pattern;
+import java.nio.file.Files;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,7 +30,23 @@ class ClusterLiveTest {
         lab = new NodeLab("cluster");
         paths = lab.sharePaths();
         lab.shareInstallCommands(Repository.path("README.md"), "readme.sh");
+        Files.writeString(lab.share.resolve("remove-state.sh"), commandsThatRemoveTheState());
         lab.runCluster();
+    }
+
+    private static String commandsThatRemoveTheState() throws IOException {
+        return Pattern.compile("(?s)## Uninstall.*?```sh\n(.*?)```")
+                .matcher(Files.readString(Repository.path("docs/install.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    @Test
+    void theManualsCommandsRemoveTheState() throws IOException {
+        assertTrue(lab.text("state-before").contains("state.json"), lab.text("state-before"));
+        assertEquals("", lab.text("state-after"));
     }
 
     @Test
