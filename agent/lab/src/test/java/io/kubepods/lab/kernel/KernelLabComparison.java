@@ -18,9 +18,9 @@ final class KernelLabComparison {
     private static final String OF_THE_API = "kubepods_(container_(info|start_time_seconds)"
             + "|pod_(info|eviction_rank|(cpu_request|cpu_spec_limit)_cores|memory_(request|spec_limit)_bytes))\\{.*";
 
-    /** Metrics about the last minute, the last OOM and advice, which no file contains. */
+    /** Metrics about the last minute, delays, the last OOM and advice, which no file contains. */
     private static final String OF_THE_WINDOW =
-            "kubepods_(container|pod)_(cpu_(throttle|contention)|memory_(working_set|unreclaimable)_max)_.*|kubepods_\\w+_oom_last_.*|kubepods_\\w+_recommend.*";
+            "kubepods_(container|pod)_(cpu_(throttle|contention|delayed)|memory_(working_set|unreclaimable)_max)_.*|kubepods_\\w+_oom_last_.*|kubepods_\\w+_recommend.*";
 
     /** Before Linux 6.6 the agent estimates this value from two files: see StalledTimeTest. */
     private static final String STALLED = "kubepods_container_cpu_stalled_seconds_total{";
