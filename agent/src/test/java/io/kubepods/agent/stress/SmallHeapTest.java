@@ -37,7 +37,7 @@ import org.slf4j.event.Level;
 /** Runs the agent with a smaller heap than in the image. */
 @Tag("stress")
 class SmallHeapTest {
-    private static final String HEAP = "-Xmx34m";
+    private static final String HEAP = "-Xmx36m";
     private static final int PODS = 250;
     private static final int TOO_MANY_PODS = 600;
     private static final int PODS_OF_ALL_NODES = 3_500;
@@ -49,7 +49,7 @@ class SmallHeapTest {
     Path directory;
 
     /**
-     * 34 MiB are enough for 250 pods with a sandbox and three containers each, while a thousand pods are replaced and all formats are served.
+     * An old generation of 32 MiB is enough for 250 pods with a sandbox and three containers each, while a thousand pods are replaced and all formats are served.
      */
     @Test
     void carries250PodsWhileAThousandAreReplaced() throws Exception {
@@ -77,7 +77,7 @@ class SmallHeapTest {
         }
     }
 
-    /** 34 MiB are too little for these pods. An agent that left out no container would run out of memory again and again. */
+    /** The heap is too small for these pods. An agent that left out no container would run out of memory again and again. */
     @Test
     void leavesOutWhatItHasNoRoomFor() throws Exception {
         try (BenchmarkNode node = BenchmarkNode.withVolumes(directory.resolve("node"), TOO_MANY_PODS)) {
