@@ -81,6 +81,7 @@ final class CgroupOomCounters {
     private int ticksSinceRemoval;
     private int ticksWaiting;
     private boolean hasWaitedTooLong;
+    private boolean hasRecordedBefore;
 
     /** The last value of {@code max} in memory.events. It only serves to notice a reset. */
     private long limitHits;
@@ -110,6 +111,7 @@ final class CgroupOomCounters {
     void update(long tickNumber) {
         tick = tickNumber;
         age++;
+        hasRecordedBefore |= canRecord();
         boolean wasRead = !isRemoved() && OomEvent.KILL.valueIn(cgroup) != Value.ABSENT;
         if (wasRead) {
             lastReadTick = tick;
@@ -298,6 +300,11 @@ final class CgroupOomCounters {
     /** True if all kills that the counters show can be recorded now. */
     boolean canRecord() {
         return state == State.COMPLETE || state == State.FINISHED;
+    }
+
+    /** True if {@link #canRecord} was true in an earlier tick. */
+    boolean hasRecordedBefore() {
+        return hasRecordedBefore;
     }
 
     boolean isRemoved() {

@@ -50,4 +50,10 @@ final class OomRestart {
     Downtime downtime() {
         return cgroups.completedTicks() < Downtime.TICKS_TO_RECORD ? downtime : null;
     }
+
+    /** Like {@link #downtime}, but also for a pod or slice that has had to wait, because new kills came in those ticks. */
+    @Nullable
+    Downtime downtimeOf(CgroupOomCounters parent) {
+        return parent.hasRecordedBefore() ? downtime() : downtime;
+    }
 }

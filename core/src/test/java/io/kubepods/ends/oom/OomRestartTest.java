@@ -312,6 +312,27 @@ class OomRestartTest extends NodeScenario {
         assertEquals(Map.of("kubepods", "2 unknown=1", "burstable", "2 unknown=1"), oom.shown());
     }
 
+    /** The slice waits for the new kill, and only then assigns those of the downtime. */
+    @Test
+    void aKillJustAfterTheStartDoesNotGiveThoseOfUnseenPodsToADeletedOne() {
+        oom.twoContainers("max");
+        oom.ownLimit(oom.container(2, 3, "max", MEBI_20), 1);
+        String running = oom.container(3, 4, "max", MEBI_20);
+        oom.remove(podPath(1));
+        oom.remove(podPath(2));
+        node.clock.advance(Duration.ofSeconds(30));
+        oom.restart();
+        for (int tick = 0; tick < 3; tick++) {
+            oom.oom(running, running, 1, false);
+            oom.tick();
+        }
+        oom.settle();
+
+        assertEquals(
+                List.of("", uid(3), uid(3), uid(3)),
+                node.sampler.ooms().stream().map(OomIncident::pod).sorted().toList());
+    }
+
     @Test
     void aKillJustBeforeTheStopDoesNotAttractThoseOfUnseenPods() {
         oom.twoContainers("max");
