@@ -1,0 +1,52 @@
+package io.kubepods.measure.node;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.measure.audit.Auditor;
+import io.kubepods.measure.audit.NodeFacts;
+import io.kubepods.model.kubelet.NodeStatus;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.QosClass;
+
+/** Passes the node's pods and slices to the auditor, which compares their files with the specs. */
+final class NodeAudit {
+    private NodeAudit() {}
+
+    static void check(Auditor auditor, NodeModel model, Slices slices, PodSource source, long now) {
+        NodeState node = model.node();
+        NodeStatus status = node.status();
+        NodeMemory memory = node.memory();
+        NodeFacts facts = new NodeFacts(
+                status.config(), status.kubeletMinor(), memory.total(), memory.swap(), node.pageSize(), false);
+        auditor.checkPods(model.pods(), facts, node.totals().limits().memoryBytes(), now);
+
+        long pendingMillis = requestsWithoutCgroup(model, source);
+        Cgroup kubepods = slices.ownTree();
+        for (SliceState slice : slices.shown()) {
+            Cgroup cgroup = slice.cgroup();
+            if (cgroup == kubepods || (cgroup.parent() == kubepods && cgroup.role() == CgroupName.Role.QOS)) {
+                auditor.checkSlice(slice.audit(), cgroup, status, model.pods(), pendingMillis, now);
+            }
+        }
+    }
+
+    /** CPU requests of the Burstable pods that have no cgroup yet, in thousandths of a core; -1 if unknown. */
+    private static long requestsWithoutCgroup(NodeModel model, PodSource source) {
+        long millis = 0;
+        for (Pod pod : source.all()) {
+            PodSpec spec = pod.info().spec();
+            if ((spec.isKnown() || spec.isTooLarge())
+                    && !spec.terminating()
+                    && QosClass.of(spec) == QosClass.BURSTABLE
+                    && model.findPod(pod.uid()) == null) {
+                if (spec.isTooLarge()) {
+                    return -1;
+                }
+                millis += Math.max(0, pod.info().resources().requests().cpuMillis());
+            }
+        }
+        return millis;
+    }
+}
