@@ -70,7 +70,10 @@ class ClusterLiveTest {
     @Test
     void firstOomOfAPodAlertsButNoneFromBeforeTheInstallation() throws IOException {
         assertEquals(Set.of("first"), killed("installed"));
-        assertTrue(oomSeries("installed", "old").stream().anyMatch(line -> line.contains("oom_kills_total")));
+        assertEquals(List.of(), oomSeries("installed", "old"));
+        assertTrue(
+                lab.text("installed/metrics").contains("pod=\"old\",problem=\"oom_killed\""),
+                "the agent knows of the old kill");
     }
 
     /** The API server enforces baseline, and limits the critical priority classes as GKE does. */
