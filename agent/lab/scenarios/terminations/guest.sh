@@ -2,6 +2,7 @@
 # Has the kubelet evict pods on the cluster of shared/guest.sh, and restarts the agent. TerminationsLiveTest checks what this leaves in $out:
 #
 #   terminations, metrics, node, explain   the agent's answers after the evictions
+#   counted                                the metrics once the new counter of evictions has left 0
 #   restarted                              the terminations after the restart
 #   ranks, kubelet-ranks                   the agent's eviction order in each second, and the kubelet's when it evicted
 set -eu
@@ -16,6 +17,7 @@ run_pod() { # NAME ARGUMENTS REQUEST [FIELDS OF THE POD]
 has() { api "ends/pods/$1" | jq -e "$2" >/dev/null; }
 has_no_pods() { api ends/pods | jq -e '.items == []' >/dev/null; }
 is_evicted() { get /api/v1/terminations | jq -e ".terminations[] | select(.pod == \"$1\" and .cause == \"evicted\")" >/dev/null; }
+is_counted() { get /metrics >"$out/counted" && grep -q '^kubepods_pod_evictions_total{.*pod="victim".*} [1-9]' "$out/counted"; }
 has_no_taint() { api ../nodes/node-lab | jq -e '.spec.taints == null' >/dev/null; }
 has_new_agent() { [[ $(agent_address) != @(|"$agent") ]]; }
 
@@ -51,6 +53,7 @@ get '/api/v1/explain?pod=ends/victim' >"$out/explain"
 api ends/pods -X DELETE >/dev/null
 await has_no_pods
 await has_no_taint
+await is_counted
 get /api/v1/terminations >"$out/terminations"
 api observing/pods -X DELETE >/dev/null
 await has_new_agent

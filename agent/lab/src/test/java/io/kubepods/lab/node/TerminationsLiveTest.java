@@ -55,10 +55,10 @@ class TerminationsLiveTest {
 
     @Test
     void theEvictedPodIsInMetricsTopAndExplain() throws IOException {
-        assertTrue(
-                lab.text("metrics")
-                        .contains(
-                                "kubepods_pod_evictions_total{namespace=\"ends\",pod=\"victim\",resource=\"memory\",workload=\"victim\",workload_kind=\"Pod\"} 1"));
+        String series =
+                "kubepods_pod_evictions_total{namespace=\"ends\",pod=\"victim\",resource=\"memory\",workload=\"victim\",workload_kind=\"Pod\"}";
+        assertTrue(lab.text("metrics").contains(series + " 0.0\n"), "the first scrape has 0, for increase()");
+        assertTrue(lab.text("counted").contains(series + " 1.0\n"), "it rises even though the pod is deleted");
         assertTrue(ReportJson.read(lab.text("node"), NodeReport.class).containers().stream()
                 .anyMatch(row -> row.pod().equals("victim") && row.trouble() > 0));
         List<Problem> problems =
