@@ -35,12 +35,14 @@ class SlowFilesJarIT {
         proc("sys/kernel/random/boot_id", "boot\n");
     }
 
+    /** Only the change log can block, because the agent creates its other files itself. It uses that log once many kills have caused many writes. */
     @Test
     void stateFile() throws Exception {
-        Path state = directory.resolve("state.json");
-        block(directory.resolve("state.json.new"));
-        try (RunningJar agent = start("--state.file=" + state)) {
-            Wait.until("an error", () -> sum(agent, "kubepods_agent_state_file_errors_total") > 0);
+        try (RunningJar agent = start("--state.file=" + directory.resolve("state.json"))) {
+            while (sum(agent, "kubepods_agent_state_file_errors_total") == 0) {
+                block(directory.resolve("state.json.changes"));
+                awaitKills(agent, 10);
+            }
             assertCountsAndStops(agent);
         }
     }
