@@ -1,5 +1,5 @@
 #!/bin/bash
-# rollout.sh: runs an agent with a heap of 25 MiB and scrapes it, while 1,000 containers without a process come and go at once, and then 200 pods
+# rollout.sh: runs an agent with a heap of 25 MiB and scrapes it, while 1,000 containers without a process come and go at once, and then 275 pods
 # of four cgroups (rollout.pl). Then creates 100 pods of eight containers, and limits the agent to 128 MiB of memory. Leaves scrape.N, the scrapes
 # in their order; truth, lines `pod or file:content` of memory.events; heap.before and heap.after, histograms of the agent's heap; descriptors.txt;
 # rollout.txt, lines `name:value`: what the agent held before and after; and crowd.http, the last scrape.
@@ -66,6 +66,13 @@ scrape() {
   ((++scrapes))
   get agent /metrics >scrape.$scrapes
 }
+scrape_while() { # PID
+  while kill -0 "$1" 2>/dev/null; do
+    scrape
+    sleep 4
+  done
+  wait "$1"
+}
 
 start_agent agent bash -c 'echo 0 >/sys/fs/cgroup/agent/cgroup.procs; exec "$@"' agent
 await is_ready agent
@@ -74,18 +81,15 @@ for i in 1 2 3 4 5 6 7 8; do # the agent keeps files open that it reads often
   expire_readings
 done
 empty=$(descriptors)
-perl "$guest/rollout.pl" 1 50 $state/names agent.err truth || exit # so that all code has run once
+# All code runs once, and the agent's list of removed containers fills up. It has room for 256 (Observations).
+perl "$guest/rollout.pl" 1 125 $state/names agent.err truth &
+scrape_while $! || exit
 scrape
 await settled $((empty + 5))
 held before
 
-{ flicker && perl "$guest/rollout.pl" 51 200 $state/names agent.err truth; } &
-rollout=$!
-while kill -0 $rollout 2>/dev/null; do
-  scrape
-  sleep 4
-done
-wait $rollout || exit
+{ flicker && perl "$guest/rollout.pl" 126 275 $state/names agent.err truth; } &
+scrape_while $! || exit
 await_ticks agent 5
 await settled $((empty + 5))
 scrape

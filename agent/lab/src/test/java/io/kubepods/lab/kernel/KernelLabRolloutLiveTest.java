@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * Creates and removes 800 cgroups of pods with processes and 1,000 empty ones on a real kernel, while an agent is scraped: {@code ./mvnw
+ * Creates and removes 1,100 cgroups of pods with processes and 1,000 empty ones on a real kernel, while an agent is scraped: {@code ./mvnw
  * -Pkernel-lab verify}, as root on Debian 12.
  */
 @Order(2)
 class KernelLabRolloutLiveTest {
-    private static final int PODS = 200;
+    private static final int PODS = 275;
 
     /** Allowance for the classes and compiled code of these minutes. */
     private static final double HEAP_BYTES = 1_500_000;
