@@ -5,9 +5,6 @@ updates:
     schedule: {interval: weekly}
     groups:
       compatible: {update-types: [minor, patch]}
-    ignore:
-      # Later versions do not run on JDK 17.
-      - {dependency-name: "com.google.errorprone:error_prone_core", versions: ["[2.43,)"]}
   - package-ecosystem: docker
     directory: /
     schedule: {interval: weekly}

@@ -53,7 +53,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
       - run: echo "REGISTRY=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" >>"$GITHUB_ENV" # names of images have no capital letters
 
       - uses: actions/download-artifact@v7

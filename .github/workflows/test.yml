@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
       - run: ./mvnw --batch-mode --no-transfer-progress verify
 
   ci:

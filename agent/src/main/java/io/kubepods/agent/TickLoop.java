@@ -61,7 +61,7 @@ final class TickLoop implements AutoCloseable {
             due += intervalNanos;
             long late = System.nanoTime() - due;
             if (late > 0) {
-                long missed = (late + intervalNanos - 1) / intervalNanos;
+                long missed = Math.ceilDiv(late, intervalNanos);
                 skipped.addAndGet(missed);
                 due += missed * intervalNanos;
             }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between the agent's packages. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("long")
 class ArchitectureTest {
     private static final JavaClasses OURS = Layers.classesOf("agent");

@@ -12,7 +12,6 @@ import io.kubepods.agent.state.ChangeOwner;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.RunningJar;
 import java.io.BufferedReader;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -32,15 +31,13 @@ class ExitCodeTest {
     }
 
     private static List<String> command(List<String> before, Class<?> program, String... arguments) {
-        // Without this JVM's option, newer ones warn of JNA.
-        Stream<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.startsWith("--enable-native-access"));
         Stream<String> java = Stream.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1");
         Stream<String> main = Stream.of("-cp", System.getProperty("java.class.path"), program.getName());
-        return Stream.of(before.stream(), java, options, main, Stream.of(arguments))
+        return Stream.of(before.stream(), java, main, Stream.of(arguments))
                 .flatMap(part -> part)
                 .toList();
     }

@@ -34,7 +34,7 @@ import tools.jackson.databind.ObjectMapper;
 /**
  * {@code explain} for one pod, from the node's files and from a running agent.
  */
-@Tag("any-jdk")
+@Tag("runs-once")
 class ExplainTest {
     private static final Path NODE = Fixtures.node("worked-examples");
 

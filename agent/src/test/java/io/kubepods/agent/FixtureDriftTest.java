@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks which fixture nodes show drift. They stand for many versions of kubelets and runtimes. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class FixtureDriftTest {
     /** Fixtures with drift on purpose, and some with different limits on each level. */
     private static final Map<String, List<String>> MEANT = Map.of(

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies of the diagnosis. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("long")
 class DiagnosisArchitectureTest {
     private static final JavaClasses DIAGNOSIS = Layers.classesOf("core/diagnosis");

@@ -61,7 +61,7 @@ public final class FairShare<T> {
         List<T> removed = new ArrayList<>(trim(important, max));
         removed.addAll(trim(Objects.requireNonNull(groups.get(false)), max - important.size()));
         newestFirst.removeAll(new HashSet<>(removed));
-        return removed;
+        return List.copyOf(removed);
     }
 
     /** Orders the indexes: the first of each group, then the second of each, and so on. The newer entry wins a tie. */

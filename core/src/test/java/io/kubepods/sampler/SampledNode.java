@@ -178,7 +178,7 @@ public final class SampledNode extends SimulatedNode implements PodSource {
 
     /** Returns true if this file of this cgroup is being read. */
     public boolean isReading(String cgroup, String file) {
-        return reads.get(reads.size() - 1).equals("cgroup/" + cgroup + "/" + file);
+        return reads.getLast().equals("cgroup/" + cgroup + "/" + file);
     }
 
     /** Returns how often this file of this cgroup is in {@link #reads}. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.Repository;
 import io.kubepods.agent.kubernetes.kube.Wait;
 import io.kubepods.plugin.SimulatedCluster.Result;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
@@ -115,15 +116,26 @@ class KubectlLauncherLiveTest {
         assertAnswers(start(ANSWER));
         assertTrue(usedTheArchive());
 
-        try (RandomAccessFile archive = new RandomAccessFile(cached().get(0).toFile(), "rw")) {
+        try (RandomAccessFile archive = openArchive()) {
             archive.setLength(archive.length() / 4);
         }
+        assertDeletesTheArchive();
         assertAnswers(start(ANSWER)); // writes it again
 
-        try (RandomAccessFile archive = new RandomAccessFile(cached().get(0).toFile(), "rw")) {
+        try (RandomAccessFile archive = openArchive()) {
             archive.seek(archive.length() / 4);
             archive.write(new byte[1 << 20]);
         }
+        assertDeletesTheArchive();
+    }
+
+    private RandomAccessFile openArchive() throws IOException {
+        File archive = cached().getFirst().toFile();
+        assertTrue(archive.setWritable(true));
+        return new RandomAccessFile(archive, "rw");
+    }
+
+    private void assertDeletesTheArchive() throws Exception {
         assertAnswers(start(ANSWER));
         assertFalse(usedTheArchive());
         assertEquals(List.of(), cached());
@@ -141,6 +153,18 @@ class KubectlLauncherLiveTest {
         assertAnswers(start(ANSWER));
         assertEquals(1, cached().size());
         assertFalse(Files.exists(marker));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.8.0_332-b09", "9+181", "17.0.15+6-Debian-1deb12u1", "21+35", "24.0.2+12"})
+    void refusesAnOlderJava(String version) throws Exception {
+        Path java = Files.createDirectories(directory.resolve("old/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho 'openjdk full version \"" + version + "\"' >&2\n");
+        assertTrue(java.toFile().setExecutable(true));
+        environment.put("JAVA_HOME", directory.resolve("old").toString());
+        String error = "error: kubectl kubepods needs Java 25 or later, but " + java
+                + " is older. Install it, set JAVA_HOME, or use the archive for your platform.\n";
+        assertEquals(new Result(1, "", error), result(start(ANSWER)));
     }
 
     @Test

@@ -18,7 +18,7 @@ final class FastStart {
         return CompletableFuture.runAsync(FastStart::warmUp, task -> new Thread(task, "warm-up").start());
     }
 
-    /** At its exit, HotSpot waits 0.3 s for threads in native code. The HTTP client of JDK 17 cannot be closed, but its thread ends on an interrupt. */
+    /** At its exit, HotSpot waits 0.3 s for threads in native code. fabric8 8.0 does not close the JDK's HTTP client, but its thread ends on an interrupt. */
     static void stopSelectors() {
         Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().endsWith("-SelectorManager"))
@@ -43,7 +43,7 @@ final class FastStart {
     static void deleteUnusableArchive() {
         String archive = System.getProperty("kubepods.class.archive");
         if (archive != null && !System.getProperty("java.vm.info", "").contains("sharing")) {
-            var unused = new File(archive).delete();
+            var _ = new File(archive).delete();
         }
     }
 }

@@ -46,7 +46,7 @@ class HelpFilesTest {
                                                 Stream.of("--no"
                                                                 + flag.longestName()
                                                                         .substring(1))
-                                                        .filter(unused -> flag.negatable()))
+                                                        .filter(_ -> flag.negatable()))
                                         .map(each -> each + " " + values(flag))))
                 .map(row -> name + " " + row.strip() + "\n")
                 .sorted()

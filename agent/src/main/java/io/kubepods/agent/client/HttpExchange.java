@@ -72,7 +72,7 @@ public final class HttpExchange {
                 handler.setHandshakeTimeoutMillis(0);
                 channel.pipeline().addFirst(handler);
             }
-            var unused = channel.writeAndFlush(request(path, authorization));
+            var _ = channel.writeAndFlush(request(path, authorization));
             while (channel.inboundMessages().isEmpty()) {
                 sendPending(channel);
                 channel.writeInbound(Unpooled.wrappedBuffer(receiver.receive(timeLeft())));
@@ -85,7 +85,7 @@ public final class HttpExchange {
         } finally {
             channel.releaseInbound();
             channel.releaseOutbound();
-            var unused = channel.pipeline().close();
+            var _ = channel.pipeline().close();
         }
     }
 

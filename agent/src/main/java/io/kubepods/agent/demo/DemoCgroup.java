@@ -97,7 +97,7 @@ final class DemoCgroup {
             String name = number.split(" ", -1)[0];
             key = number.substring(name.length()).strip();
             above = parent == null ? null : parent.cell(number);
-            file = files.computeIfAbsent(name, unused -> new InterfaceFile());
+            file = files.computeIfAbsent(name, _ -> new InterfaceFile());
             file.cells.add(this);
             file.text = null;
         }
@@ -275,7 +275,7 @@ final class DemoCgroup {
         add("memory.stat pgsteal", pages);
         add("memory.stat workingset_refault_file", pages * 3 / 5);
         addPressure("memory.pressure", stallUsec, stallUsec * 7 / 10);
-        limiting().addEvents("max", (pages + RECLAIM_BATCH - 1) / RECLAIM_BATCH);
+        limiting().addEvents("max", Math.ceilDiv(pages, RECLAIM_BATCH));
     }
 
     /**

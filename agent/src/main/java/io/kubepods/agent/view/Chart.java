@@ -150,7 +150,7 @@ record Chart(
                 charts.add(new Plot(newest, floor.secondsAgo()[0])
                         .chart(
                                 "Memory that cannot be reclaimed",
-                                unused -> floor,
+                                _ -> floor,
                                 false,
                                 newest.requestBytes(),
                                 newest.limitBytes(),

@@ -41,7 +41,7 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
     private static final String LABEL = "  %-11s";
 
     public ProblemText {
-        columns = Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, columns));
+        columns = Math.clamp(columns, MIN_COLUMNS, MAX_COLUMNS);
     }
 
     /** The problems, the notes, and what was not checked, with an empty line after each part. */

@@ -40,7 +40,7 @@ final class ResourcesYaml {
     /** The line is a comment unless one of these entries sets a value at or below its path. */
     private static String line(List<String> path, String value, List<Entry> entries) {
         boolean isSet = entries.stream().anyMatch(each -> !each.isComment && startsWith(each.path, path));
-        return "  ".repeat(path.size() - 1) + (isSet ? "" : "# ") + path.get(path.size() - 1) + ":" + value;
+        return "  ".repeat(path.size() - 1) + (isSet ? "" : "# ") + path.getLast() + ":" + value;
     }
 
     private static boolean startsWith(List<String> path, List<String> start) {

@@ -47,7 +47,7 @@ class FailedCheckTest extends AlertScenario {
     }
 
     private List<String> alerts() {
-        return Exposition.of(node.scrapes.get(node.scrapes.size() - 1), "kubepods_alert").stream()
+        return Exposition.of(node.scrapes.getLast(), "kubepods_alert").stream()
                 .map(each -> (each.label("alert") + " " + each.label("pod")).strip())
                 .sorted()
                 .toList();

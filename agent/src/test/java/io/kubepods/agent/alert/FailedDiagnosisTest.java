@@ -45,7 +45,7 @@ class FailedDiagnosisTest extends AlertScenario {
     }
 
     private List<Map<String, String>> alerts() {
-        return Exposition.of(node.scrapes.get(node.scrapes.size() - 1), "kubepods_alert").stream()
+        return Exposition.of(node.scrapes.getLast(), "kubepods_alert").stream()
                 .map(Sample::labels)
                 .toList();
     }

@@ -46,7 +46,7 @@ final class StoryJudge {
 
     void checkScrape() {
         answers.clear();
-        for (Sample alert : Exposition.of(node.scrapes.get(node.scrapes.size() - 1), "kubepods_alert")) {
+        for (Sample alert : Exposition.of(node.scrapes.getLast(), "kubepods_alert")) {
             Integer seenAt = lastSeen.put(alert.labels(), node.second());
             boolean opens = seenAt == null || seenAt < lastScrape;
             if (opens) {
@@ -125,7 +125,7 @@ final class StoryJudge {
                     "a cured pod has no alert",
                     alert);
         }
-        String recommended = AlertNode.toSet(node.scrapes.get(node.scrapes.size() - 1), alert);
+        String recommended = AlertNode.toSet(node.scrapes.getLast(), alert);
         check(
                 recommended.isEmpty()
                         || limits.stream()

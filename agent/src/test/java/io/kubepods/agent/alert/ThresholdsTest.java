@@ -83,7 +83,7 @@ class ThresholdsTest extends AlertScenario {
         pod.annotate(MEMORY, threshold);
         pod.use(248);
         node.pass(16 * 60);
-        List<Sample> last = node.scrapes.get(node.scrapes.size() - 1);
+        List<Sample> last = node.scrapes.getLast();
         int mebibytes = (int) Exposition.of(last, "kubepods_alert_recommended_bytes")
                         .get(0)
                         .value()

@@ -25,7 +25,7 @@ class ValueToSetTest extends AlertScenario {
 
     /** Returns each open alert with its gauge. */
     private List<String> gauges() {
-        return node.scrapes.get(node.scrapes.size() - 1).stream()
+        return node.scrapes.getLast().stream()
                 .filter(each -> each.name().startsWith("kubepods_alert_recommended"))
                 .map(each -> each.label("alert") + " " + each.label("setting") + " " + PlacesOfValue.text(each))
                 .toList();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What users write in manifests and scripts to start the agent. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("long")
 class CommandLineContractTest {
     private static final String NODE = Fixtures.node("worked-examples").toString();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the dashboards use only metrics that the agent serves. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class DashboardsTest {
     private static final Set<String> SCRAPE_LABELS = Set.of("cluster", "instance", "job");
 

@@ -16,7 +16,7 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The chart values, rules and dashboards that users rely on. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class DeployContractTest {
     private static final Path CHART = Path.of("../deploy/chart");
     private static final Path DASHBOARDS = Path.of("../dashboards");

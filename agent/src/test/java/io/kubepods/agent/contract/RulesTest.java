@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** Checks that the Prometheus rules use only served metrics, and that each alert has everything an on-call engineer needs. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class RulesTest {
     private static final String PAGES = "https://github.com/kubepods/kubepods-exporter/blob/main/";
     private static final String MANUAL = "docs/runbooks.md";

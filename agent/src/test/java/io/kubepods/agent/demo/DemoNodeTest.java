@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-@Tag("any-jdk")
+@Tag("runs-once")
 class DemoNodeTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Instant START = Instant.parse("2025-01-01T00:00:00Z");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Two minutes of the demo, seen every second. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("stress")
 class DemoRunTest {
     private static final int STEPS = 120;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs all seeds of each target, and damaged copies of them. {@code FuzzRun} continues from these seeds with coverage feedback. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("stress")
 class FuzzTest {
     private static final int DAMAGED = 300;

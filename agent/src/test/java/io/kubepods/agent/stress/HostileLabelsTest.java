@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that every format keeps names and images with any characters. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class HostileLabelsTest {
     private static final int PODS = 60;
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Lets each single read of a tick and its scrapes fail. No other value may be lost, no new series may appear, the error must be counted
  * once, and a second later everything must be as before.
  */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("stress")
 class ReadFaultsTest {
     private static final int[] ERRNOS = {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Simulates half an hour on a node with every known kind of trouble, or a day with {@code -Dkubepods.test.seconds=86400}. No counter may
  * fall, every OOM kill must be reported once, and nothing may leak.
  */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("stress")
 class SimulatedDayTest {
     private static final long HALF_AN_HOUR = 1_800;

@@ -137,7 +137,7 @@ class SmallHeapTest {
     }
 
     private static String last(List<String> said) {
-        return said.get(said.size() - 1);
+        return said.getLast();
     }
 
     private static List<String> run(String heap, Class<?> main, Path node) throws Exception {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The wall clock is set after ci/loop has crashed eight times. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("stress")
 class ClockJumpTest extends TenantNode {
     private TenantPod loop;

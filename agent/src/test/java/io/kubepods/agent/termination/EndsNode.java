@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
  * Pods as the API sends them and the kernel's files in, verdicts out. Pod N has the container main with the id N, and pod 1 runs at first. In
  * the YAML, NOW-5 stands for the time five seconds ago, and ID7 for the container id 7.
  */
-@Tag("any-jdk")
+@Tag("runs-once")
 abstract class EndsNode extends AgentOnNode {
     static final String ALWAYS = "restartPolicy: Always";
     static final String DELETED = "deletionTimestamp: NOW";

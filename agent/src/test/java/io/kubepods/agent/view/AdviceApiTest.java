@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Recommended requests and limits as people see them. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("long")
 class AdviceApiTest extends PodsFileScenario {
     private static final String UID = "00000000-0000-4000-8000-000000000001";

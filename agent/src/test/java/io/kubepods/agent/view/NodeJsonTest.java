@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-@Tag("any-jdk")
+@Tag("runs-once")
 class NodeJsonTest extends PodsFileScenario {
     private static final String UID = "00000000-0000-4000-8000-000000000001";
     private static final String ID = "c".repeat(64);

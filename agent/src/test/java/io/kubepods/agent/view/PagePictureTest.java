@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("any-jdk")
+@Tag("runs-once")
 class PagePictureTest {
     /** Not a golden file, because -Dgolden.update must not renew the text without its picture. */
     @ParameterizedTest

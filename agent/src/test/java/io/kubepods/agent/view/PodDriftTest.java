@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** A pod whose container was resized, while the limit of the pod's own cgroup stayed as it was. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class PodDriftTest {
     private static final Path NODE = Fixtures.node("worked-examples");
 

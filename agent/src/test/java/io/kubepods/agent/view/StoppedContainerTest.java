@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** A container in CrashLoopBackOff after an OOM kill: its cgroup is gone, but people look for it. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class StoppedContainerTest extends PodsFileScenario {
     private static final String UID = "00000000-0000-4000-8000-000000000001";
     private static final String CACHE = "c".repeat(64);

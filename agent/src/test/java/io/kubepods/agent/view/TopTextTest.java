@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("any-jdk")
+@Tag("runs-once")
 class TopTextTest {
     private static final NodeReport NODE = ReportJson.read("""
             {"time": "2026-03-01T10:00:00.123Z",

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** Every verdict on the demo and the fixture nodes, so that a change of one shows in a commit. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class VerdictBaselineTest {
     private static final Path FILES = Path.of("src/test/resources/verdicts");
 

@@ -378,7 +378,7 @@ public final class Advisor {
                 result = result != null && result.equals(computed) ? result : computed; // the new one dies young
             }
             results.put(pod.uid(), result);
-            advised.computeIfAbsent(workload, unused -> new ArrayList<>()).add(pod);
+            advised.computeIfAbsent(workload, _ -> new ArrayList<>()).add(pod);
             byName.putIfAbsent(pod.namespace() + "/" + pod.name(), result.recommendation);
         }
     }

@@ -77,7 +77,7 @@ final class EndedInstances {
                     .filter(Ended::isShort)
                     .min(Comparator.comparingLong(
                             each -> each.needs.memoryLimit().amount()))
-                    .orElse(ofWorkload.get(ofWorkload.size() - 1)));
+                    .orElse(ofWorkload.getLast()));
             dropped.incrementAndGet();
         }
     }

@@ -17,7 +17,7 @@ public final class HeapSteps {
 
     /** The share of a higher limit that keeps the heap's size. A runtime fills a larger heap, and then needs a higher request. */
     public static long percent(Heap heap, long limit) {
-        return (100 * heap.bytes() + limit - 1) / limit;
+        return Math.ceilDiv(100 * heap.bytes(), limit);
     }
 
     /** Doubles a full heap, but returns at most {@link #largest}. */

@@ -77,7 +77,7 @@ public final class NodeDiagnosis {
 
     private Consumer<Bug> onFailureFor(String uid) {
         return bug -> {
-            failedChecks.computeIfAbsent(uid, unused -> new HashSet<>()).add(bug.step());
+            failedChecks.computeIfAbsent(uid, _ -> new HashSet<>()).add(bug.step());
             fail(bug);
         };
     }
@@ -200,7 +200,7 @@ public final class NodeDiagnosis {
     private List<EndProblems.Judged> judged(String uid, String namespace, String name) {
         return judged.computeIfAbsent(
                 uid,
-                unused -> EndProblems.judge(
+                _ -> EndProblems.judge(
                         ends.stream()
                                 .filter(end -> end.belongsTo(uid, namespace, name))
                                 .toList(),

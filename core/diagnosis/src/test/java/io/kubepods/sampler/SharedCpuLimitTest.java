@@ -107,8 +107,7 @@ class SharedCpuLimitTest extends DiagnosedScenario {
         return spans[spans.length - 1];
     }
 
-    @Test
-    void aContainerCanBeHeldByItsOwnLimitToo() {
+    private void throttleByPodAndOwnLimit() {
         cgroup(POD, "50000 100000");
         cgroup(API, "100000 100000");
         cgroup(LOG, "10000 100000");
@@ -117,6 +116,11 @@ class SharedCpuLimitTest extends DiagnosedScenario {
         counts(API, 56, 0, 0, 2_500_000);
         counts(LOG, 56, 54, 3_220_000, 4_270_000);
         afterFiveSeconds();
+    }
+
+    @Test
+    void aContainerCanBeHeldByItsOwnLimitToo() {
+        throttleByPodAndOwnLimit();
 
         assertEquals(0, container("api").throttleWindow().ratio());
         assertEquals(52 / 58.0, container("api").throttling().ratioByPod(), EXACT);
@@ -124,8 +128,7 @@ class SharedCpuLimitTest extends DiagnosedScenario {
         assertEquals(52 / 58.0, container("log").throttling().ratioByPod(), EXACT);
     }
 
-    @Test
-    void containersWithoutLimits() {
+    private void throttleByPodAlone() {
         cgroup(POD, "50000 100000");
         cgroup(API, "max 100000");
         cgroup(LOG, "max 100000");
@@ -134,6 +137,11 @@ class SharedCpuLimitTest extends DiagnosedScenario {
         counts(API, 0, 0, 0, 2_520_000);
         counts(LOG, 0, 0, 0, 20_000);
         afterFiveSeconds();
+    }
+
+    @Test
+    void containersWithoutLimits() {
+        throttleByPodAlone();
 
         assertEquals(50 / 52.0, container("api").throttling().ratioByPod(), EXACT);
         assertEquals(0, container("log").throttling().ratioByPod(), "hardly waited");
@@ -177,7 +185,7 @@ class SharedCpuLimitTest extends DiagnosedScenario {
     @Test
     void explainSaysWhoseLimitItIs() {
         spec(cpuLimit("0.5"), cpuLimit("1"));
-        aContainerCanBeHeldByItsOwnLimitToo();
+        throttleByPodAndOwnLimit();
         assertEquals(
                 List.of(
                         "api pod_throttled: throttled in 90 % of periods by the pod's CPU limit of 500m",
@@ -238,7 +246,7 @@ class SharedCpuLimitTest extends DiagnosedScenario {
     @Test
     void explainOfContainersWithoutLimitsInTheirSpec() {
         spec(cpuLimit("0.5"), Resources.NONE);
-        containersWithoutLimits();
+        throttleByPodAlone();
         assertEquals(
                 List.of("api pod_throttled: throttled in 96 % of periods by the pod's CPU limit of 500m"), explained());
     }

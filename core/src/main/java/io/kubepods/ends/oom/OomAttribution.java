@@ -114,7 +114,7 @@ final class OomAttribution {
         if (suspects.isEmpty()) {
             return null;
         }
-        CgroupOomCounters newest = suspects.get(suspects.size() - 1);
+        CgroupOomCounters newest = suspects.getLast();
         String name = newest.owner.name();
         boolean isOnlyOne = suspects.size() == 1
                 || (!name.isEmpty()

@@ -378,7 +378,7 @@ final class Observations {
         Map<Owner, List<Shortage.Use>> replicas = new LinkedHashMap<>();
         byUid.forEach((uid, use) -> {
             Pod pod = pods.find(uid);
-            replicas.computeIfAbsent(pod == null ? new Owner("", "", uid) : Owner.of(pod), unused -> new ArrayList<>())
+            replicas.computeIfAbsent(pod == null ? new Owner("", "", uid) : Owner.of(pod), _ -> new ArrayList<>())
                     .add(use);
         });
         return replicas.entrySet().stream()

@@ -6,11 +6,9 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Adds the measurements to a termination, and stores and counts it in the {@link TerminationLog}. It also queues it for a log line and an Event. */
 final class Recorder {
@@ -84,10 +82,9 @@ final class Recorder {
         if (unreported.isEmpty()) {
             return List.of();
         }
-        List<Termination> drained = unreported.stream().filter(which).collect(Collectors.toCollection(ArrayList::new));
+        List<Termination> drained = unreported.stream().filter(which).toList();
         unreported.removeIf(which);
-        Collections.reverse(drained);
-        return drained;
+        return drained.reversed();
     }
 
     long droppedUnreported() {

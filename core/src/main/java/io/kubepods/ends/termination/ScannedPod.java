@@ -100,7 +100,7 @@ final class ScannedPod {
     }
 
     private Instance instance(String id) {
-        return instances.computeIfAbsent(id, unused -> new Instance());
+        return instances.computeIfAbsent(id, _ -> new Instance());
     }
 
     /** @param earlier a version with ends that {@code pod} hides */

@@ -24,7 +24,7 @@ final class ScannedPods {
     }
 
     ScannedPod get(Pod pod, long scan, Instant now) {
-        return byUid.computeIfAbsent(pod.uid(), unused -> new ScannedPod(pod, scan, inherited, now));
+        return byUid.computeIfAbsent(pod.uid(), _ -> new ScannedPod(pod, scan, inherited, now));
     }
 
     Stream<ScannedPod> deleted() {

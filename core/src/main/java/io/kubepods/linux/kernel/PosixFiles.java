@@ -58,7 +58,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
 
     /** @param openFiles the highest number of files that this process may have open */
     PosixFiles(long openFiles) {
-        descriptorsAtMost = (int) Math.max(0, Math.min(openFiles - RESERVED, Integer.MAX_VALUE));
+        descriptorsAtMost = Math.clamp(openFiles - RESERVED, 0, Integer.MAX_VALUE);
         filesAtMost = Math.min(descriptorsAtMost / 2, KEPT_AT_MOST);
     }
 

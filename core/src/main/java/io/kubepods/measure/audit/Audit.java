@@ -77,6 +77,7 @@ public final class Audit {
     }
 
     /** True if the expected values were computed from other arguments. Stores the arguments for the next call. */
+    @SuppressWarnings("ReferenceEquality") // a changed spec is a new object
     public boolean isOutdated(Object from, NodeFacts onNode, boolean withGroupKill) {
         boolean outdated = spec != from || !onNode.equals(node) || groupKills != withGroupKill;
         spec = from;

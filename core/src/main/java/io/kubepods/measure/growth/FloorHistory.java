@@ -182,7 +182,7 @@ public final class FloorHistory {
 
     private static char encode(long bytes) {
         int bits = Float.floatToRawIntBits(Math.max(1, (float) bytes / UNIT)) - BITS_OF_ONE;
-        return (char) Math.max(1, Math.min(Character.MAX_VALUE, bits >> DROPPED_BITS));
+        return (char) Math.clamp(bits >> DROPPED_BITS, 1, Character.MAX_VALUE);
     }
 
     private static long decode(char value) {

@@ -71,7 +71,7 @@ public enum Resource {
 
     public long roundUp(long amount) {
         long step = step(amount);
-        return (amount + step - 1) / step * step;
+        return Math.ceilDiv(amount, step) * step;
     }
 
     public long roundDown(long amount) {
@@ -84,7 +84,7 @@ public enum Resource {
     }
 
     static long wholeCores(long millis) {
-        return (millis + CORE - 1) / CORE * CORE;
+        return Math.ceilDiv(millis, CORE) * CORE;
     }
 
     /** CPU has two digits. Memory has 16 steps to the next power of two: 512Mi, 544Mi, 576Mi. */

@@ -105,7 +105,7 @@ public final class UsageObserver {
                 cpuLimit,
                 memory.request(Resource.MEMORY.request(spec), memoryLimit, settings),
                 memoryLimit,
-                Duration.ofNanos(Math.max(1, Math.min(now - begin, WINDOW.toNanos()))));
+                Duration.ofNanos(Math.clamp(now - begin, 1, WINDOW.toNanos())));
     }
 
     /** Returns the amount, but not more than the value in the spec if there is one. */

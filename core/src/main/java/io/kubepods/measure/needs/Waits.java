@@ -77,15 +77,20 @@ public final class Waits {
             if (seconds[newest] >= minSlotSeconds) {
                 newest = (newest + 1) % SLOTS;
                 seconds[newest] = 0;
-                if (rises != NO_RISES) {
+                if (hasRisen()) {
                     Arrays.fill(rises, newest * COUNTERS, (newest + 1) * COUNTERS, 0);
                 }
             }
             seconds[newest] += elapsedSeconds;
         }
 
+        @SuppressWarnings("ReferenceEquality") // NO_RISES is shared
+        private boolean hasRisen() {
+            return rises != NO_RISES;
+        }
+
         private void add(Counter counter, long rise) {
-            rises = rises == NO_RISES ? NO_RISES.clone() : rises;
+            rises = hasRisen() ? rises : NO_RISES.clone();
             rises[newest * COUNTERS + counter.ordinal()] += (float) rise;
         }
 

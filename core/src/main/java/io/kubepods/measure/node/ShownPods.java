@@ -97,7 +97,7 @@ final class ShownPods {
     }
 
     private List<PodState> withName(String name) {
-        return byName.computeIfAbsent(name, unused -> new ArrayList<>(1));
+        return byName.computeIfAbsent(name, _ -> new ArrayList<>(1));
     }
 
     private static void choose(List<PodState> sameName, List<PodState> changed) {

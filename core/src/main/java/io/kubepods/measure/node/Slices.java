@@ -80,7 +80,7 @@ final class Slices {
                 .min(byNamed.reversed()
                         .thenComparing(tree -> tree != ownTree || containersBelow(tree, uid -> true) == 0)
                         .thenComparing(byContainers.reversed())
-                        .thenComparing(tree -> tree.path().split("/", -1).length)
+                        .thenComparingInt(tree -> tree.path().split("/", -1).length)
                         .thenComparing(Cgroup::path))
                 .orElse(null);
     }

@@ -70,7 +70,7 @@ final class CommandLineReader {
 
     /** Drops the request if too many are waiting. */
     synchronized void request(RuntimeProcess process, String namespace) {
-        Queue<RuntimeProcess> queue = waiting.computeIfAbsent(namespace, unused -> new ArrayDeque<>());
+        Queue<RuntimeProcess> queue = waiting.computeIfAbsent(namespace, _ -> new ArrayDeque<>());
         boolean isIdle = queue.isEmpty();
         if (queue.size() < MAX_WAITING) {
             queue.add(process);

@@ -27,6 +27,7 @@ final class Networks {
     }
 
     /** Reads all interfaces. The model gets a new list whenever there is another interface, pod or name. */
+    @SuppressWarnings("ReferenceEquality") // the model replaces the list when it changes
     void readInterfaces(long now) {
         reader.findNode(isNodeVisible());
         boolean hasChanged = reader.readNodesInterfaces(now);

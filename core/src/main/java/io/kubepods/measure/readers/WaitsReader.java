@@ -159,7 +159,7 @@ final class WaitsReader {
     private void readSlices() {
         List<Cgroup> all = model.slices();
         while (slices.size() > all.size()) {
-            slices.remove(slices.size() - 1);
+            slices.removeLast();
         }
         for (int i = 0; i < all.size(); i++) {
             Cgroup cgroup = all.get(i);

@@ -64,6 +64,6 @@ public record DelayedMinutes(List<Double> minutes, double threshold) {
     }
 
     private static int span(List<Integer> ages) {
-        return ages.get(ages.size() - 1) - ages.get(0);
+        return ages.getLast() - ages.get(0);
     }
 }

@@ -34,7 +34,7 @@ public final class Cpu {
     public static long shares(long milliCpu) {
         return milliCpu <= 0
                 ? MIN_SHARES
-                : Math.min(MAX_SHARES, Math.max(MIN_SHARES, saturated(milliCpu, SHARES_PER_CPU) / MILLI));
+                : Math.clamp(saturated(milliCpu, SHARES_PER_CPU) / MILLI, MIN_SHARES, MAX_SHARES);
     }
 
     /**

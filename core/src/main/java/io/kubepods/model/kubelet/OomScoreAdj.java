@@ -56,7 +56,7 @@ public final class OomScoreAdj {
                 adjustment = Math.min(adjustment, adjustment(least.getAsLong() + extra, memoryCapacity));
             }
         }
-        return (int) Math.max(LEAST_BURSTABLE, Math.min(MOST_BURSTABLE, adjustment));
+        return (int) Math.clamp(adjustment, LEAST_BURSTABLE, MOST_BURSTABLE);
     }
 
     /** If the whole pod requests more than its containers together, the difference is divided evenly among them. */

@@ -188,6 +188,7 @@ public record Pod(
      * @param workload what the pod is a replica of; {@link Workload#NONE} if nothing controls it
      * @param labels those that are exported, by their key
      */
+    @SuppressWarnings("AvoidCommonTypeNames") // always written as Pod.Info
     public record Info(
             String qosClass,
             String onlyContainer,

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * OOMs at random moments, even between the reads of a tick, in containers that are removed before all kills are read. Each kill and
  * each OOM must be counted once.
  */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("stress")
 class OomStormTest extends NodeScenario {
     private static final int PODS = 5;
@@ -241,6 +241,10 @@ class OomStormTest extends NodeScenario {
     /** The same between the reads of a tick, also for the last pod of a slice. */
     @Test
     void podsDeletedDuringATick() {
+        deletePodsDuringTicks();
+    }
+
+    private void deletePodsDuringTicks() {
         for (int pod = 1; pod <= PODS; pod++) {
             oom.remove(podPath(pod));
         }
@@ -280,7 +284,7 @@ class OomStormTest extends NodeScenario {
     @Test
     void slicesDeletedDuringGroupKills() {
         random = new Random(213776438289831L);
-        podsDeletedDuringATick();
+        deletePodsDuringTicks();
     }
 
     private static List<Long> killsAndIncidents(@Nullable String shown) {

@@ -41,7 +41,7 @@ record RecordedRun(String name, boolean isLeak, long limit, long killedAt, List<
             samples.add(
                     new Sample(Long.parseLong(cells[0]), bytes.applyAsLong("anon"), workingSet, workingSet - cache));
         }
-        String end = lines.get(lines.size() - 1);
+        String end = lines.getLast();
         return new RecordedRun(
                 file.getFileName().toString().replace(".tsv", ""),
                 lines.get(0).equals("# label leak"),

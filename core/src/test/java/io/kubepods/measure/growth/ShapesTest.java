@@ -21,7 +21,7 @@ class ShapesTest {
     private static final long MEBI = 1 << 20;
 
     /** @param seconds until the kill, or until the end of a healthy history */
-    private record Shape(String name, int seconds, DoubleUnaryOperator mebibytes) {
+    record Shape(String name, int seconds, DoubleUnaryOperator mebibytes) {
         Shape stretched(int factor) {
             return new Shape(name + " x" + factor, seconds * factor, t -> mebibytes.applyAsDouble(t / factor));
         }

@@ -20,8 +20,6 @@ record ImageJvm(Path checkout, Path jar) {
 
     static final ImageJvm THIS = new ImageJvm(Repository.path(""), Path.of(System.getProperty("kubepods.jar")));
 
-    private static final boolean IS_IMAGES_JDK = Runtime.version().feature() >= 25;
-
     static ImageJvm of(Path checkout) {
         return new ImageJvm(checkout, checkout.resolve("agent/target/kubepods-exporter.jar"));
     }
@@ -29,16 +27,13 @@ record ImageJvm(Path checkout, Path jar) {
     /** The image's JVM options that work on any machine. */
     String options() throws IOException {
         return Files.readAllLines(checkout.resolve("deploy/java.options")).stream()
-                .filter(line -> line.matches("-(X|Dio\\.netty).*") || (IS_IMAGES_JDK && line.startsWith("--")))
+                .filter(line -> line.matches("-(X|-|Dio\\.netty).*"))
                 .filter(line -> !line.contains("AOTCache"))
-                .collect(Collectors.joining(" ", "-XX:+IgnoreUnrecognizedVMOptions ", ""));
+                .collect(Collectors.joining(" "));
     }
 
-    /** Writes a class cache, and returns its option; "" before JDK 25. */
+    /** Writes a class cache, and returns its option. */
     String train(Path cache) throws IOException, InterruptedException {
-        if (!IS_IMAGES_JDK) {
-            return "";
-        }
         Path script = checkout.resolve(
                 Files.exists(checkout.resolve("deploy/train")) ? "deploy/train" : "deploy/image/train");
         ProcessBuilder train =

@@ -192,7 +192,7 @@ final class MeasuredAgent implements AutoCloseable {
     /** A row below {@link #HEADER}. The first third of the time is the warm-up. Writes are those of the last ten minutes. */
     String row() throws IOException {
         int from = (minutes.size() - 1) / 3;
-        Minute last = minutes.get(minutes.size() - 1);
+        Minute last = minutes.getLast();
         List<Double> millis =
                 scrapeMillis.stream().skip(scrapeMillis.size() / 3).sorted().toList();
         StringBuilder row =

@@ -82,15 +82,16 @@ record Story(String title, Script script) {
     static IntConsumer cronJob(AlertCluster cluster, int interval) {
         Deque<TestPod> runs = new ArrayDeque<>();
         return second -> {
-            if (second % interval == 0) {
-                runs.add(cluster.run("CronJob", "shop", "report"));
-            } else if (second % interval == 2 * MINUTE) {
-                runs.getLast().killProcess();
-            } else if (second % interval == 2 * MINUTE + 1) {
-                runs.getLast().fail(137, "OOMKilled");
-                if (runs.size() > 1) {
-                    runs.remove().delete();
+            switch (second % interval) {
+                case 0 -> runs.add(cluster.run("CronJob", "shop", "report"));
+                case 2 * MINUTE -> runs.getLast().killProcess();
+                case 2 * MINUTE + 1 -> {
+                    runs.getLast().fail(137, "OOMKilled");
+                    if (runs.size() > 1) {
+                        runs.remove().delete();
+                    }
                 }
+                default -> {}
             }
         };
     }
@@ -129,12 +130,11 @@ record Story(String title, Script script) {
         Deque<TestPod> runs = new ArrayDeque<>();
         return second -> {
             int sinceStart = second < 2 * HOUR ? second % (10 * MINUTE) : -1;
-            if (sinceStart == 0) {
-                runs.add(cluster.run("", "airflow", "load"));
-            } else if (sinceStart == 2 * MINUTE) {
-                runs.getLast().killProcess();
-            } else if (sinceStart == 2 * MINUTE + 1) {
-                runs.getLast().fail(137, "OOMKilled");
+            switch (sinceStart) {
+                case 0 -> runs.add(cluster.run("", "airflow", "load"));
+                case 2 * MINUTE -> runs.getLast().killProcess();
+                case 2 * MINUTE + 1 -> runs.getLast().fail(137, "OOMKilled");
+                default -> {}
             }
         };
     }

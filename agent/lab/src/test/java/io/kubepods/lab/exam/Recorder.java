@@ -90,7 +90,7 @@ public final class Recorder {
             write(Type.CONFIGZ, config.toString());
             existing.values().forEach(object -> write(Type.ADDED, object.toString()));
         }
-        var unused = summaries.scheduleAtFixedRate(this::readSummary, 0, SUMMARY_SECONDS, TimeUnit.SECONDS);
+        var _ = summaries.scheduleAtFixedRate(this::readSummary, 0, SUMMARY_SECONDS, TimeUnit.SECONDS);
         var unusedToo = summaries.scheduleAtFixedRate(this::readLogs, 0, LOG_SECONDS, TimeUnit.SECONDS);
     }
 

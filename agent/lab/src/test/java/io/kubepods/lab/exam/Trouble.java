@@ -128,7 +128,7 @@ public record Trouble(
             throw new IllegalArgumentException(name + " has an unknown field: " + card.propertyNames());
         }
         List<ObjectNode> objects = objects(parts[1]);
-        String target = card.path("ask").asString(Manifests.reference(objects.get(objects.size() - 1)));
+        String target = card.path("ask").asString(Manifests.reference(objects.getLast()));
         Duration within = Duration.ofSeconds(card.path("within").asInt(DEFAULT_WITHIN_SECONDS));
         Trouble twin = null;
         if (card.has("twin")) {
@@ -167,7 +167,7 @@ public record Trouble(
                 .map(Manifests::patchable)
                 .map(Manifests::completed)
                 .toList();
-        String target = Manifests.reference(objects.get(objects.size() - 1));
+        String target = Manifests.reference(objects.getLast());
         return new Trouble(
                 wave, name, objects, steps(card, ""), target, Expectation.of(card), within, null, null, null);
     }

@@ -90,13 +90,7 @@ final class KernelLab {
         return archive;
     }
 
-    /** JDK 17.0.15 crashes on the lambdas for picocli's interfaces, whose class files are too old for an archive. */
     private static void dump(Path classes, Path archive) throws IOException, InterruptedException {
-        Files.write(
-                classes,
-                Files.readAllLines(classes).stream()
-                        .filter(line -> !line.matches("@lambda-proxy .*picocli.*"))
-                        .toList());
         List<String> command = RunningJar.command();
         command.addAll(
                 1,

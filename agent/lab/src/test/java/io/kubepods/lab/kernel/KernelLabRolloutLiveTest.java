@@ -48,7 +48,7 @@ class KernelLabRolloutLiveTest {
 
     @Test
     void everyOomIsCountedOnce() {
-        Map<String, Double> last = SCRAPES.get(SCRAPES.size() - 1);
+        Map<String, Double> last = SCRAPES.getLast();
         for (String slice : List.of("kubepods", "burstable")) {
             String file =
                     "kubepods.slice" + (slice.equals("kubepods") ? "" : "/kubepods-burstable.slice") + "/memory.events";
@@ -119,7 +119,7 @@ class KernelLabRolloutLiveTest {
     /** OOM counts, ends, recommendations and the highest working set outlive their containers. */
     @Test
     void noContainerIsLeft() {
-        List<String> left = SCRAPES.get(SCRAPES.size() - 1).keySet().stream()
+        List<String> left = SCRAPES.getLast().keySet().stream()
                 .filter(name -> name.matches("kubepods_(container|pod)_.*")
                         && !name.matches(".*_(oom_|recommend|problem|working_set_max|unreclaimable_max).*"))
                 .toList();
@@ -147,7 +147,7 @@ class KernelLabRolloutLiveTest {
     /** A cgroup that disappears while it is read is not an error. */
     @Test
     void nothingIsSaidOfIt() throws IOException {
-        List<String> errors = SCRAPES.get(SCRAPES.size() - 1).entrySet().stream()
+        List<String> errors = SCRAPES.getLast().entrySet().stream()
                 .filter(series ->
                         series.getKey().matches("kubepods_agent_(read_errors|malformed_files|tick_failures)_.*"))
                 .filter(series -> series.getValue() > 0)

@@ -79,7 +79,7 @@ class PrometheusAlertsLiveTest {
     }
 
     private static void add(Map<Moment, Set<String>> ids, Moment moment, List<Problem> problems) {
-        ids.computeIfAbsent(moment, unused -> new TreeSet<>())
+        ids.computeIfAbsent(moment, _ -> new TreeSet<>())
                 .addAll(problems.stream().map(Problem::id).toList());
     }
 

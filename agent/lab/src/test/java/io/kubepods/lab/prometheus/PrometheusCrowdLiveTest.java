@@ -89,7 +89,7 @@ class PrometheusCrowdLiveTest {
                     SCRAPERS,
                     millis.get(millis.size() / 2),
                     millis.get(millis.size() * 99 / 100),
-                    millis.get(millis.size() - 1),
+                    millis.getLast(),
                     Files.readAllLines(Path.of("/proc/" + jar.pid() + "/status")).stream()
                             .filter(line -> line.startsWith("VmHWM"))
                             .findFirst()

@@ -89,7 +89,7 @@ final class RecordedDemo {
         Families<Status> status = new Families<>();
         status.add("kubepods_agent_dropped_total", "list")
                 .help("Shows that the agent has alerts.")
-                .with("alert_series", unused -> 0);
+                .with("alert_series", _ -> 0);
         AtomicLong now = new AtomicLong(BEGIN);
         List<Sample> samples = List.of();
         try (DemoNode demo = DemoNode.create(directory, Instant.ofEpochSecond(BEGIN));

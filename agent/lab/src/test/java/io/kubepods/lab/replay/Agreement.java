@@ -74,7 +74,7 @@ final class Agreement {
             compareTop(pod, top, found);
             compareIncidents(pod, incidents, found);
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** An entry for the namespace is its pod's answer, shortened. */

@@ -41,7 +41,7 @@ final class ObserverWithoutAgents {
                 .filter(problem -> !trouble.expected().allowsWithoutAgent(problem))
                 .forEach(problem -> faults.add(
                         "reports " + problem.id() + " for " + trouble.expected().problem()));
-        return faults;
+        return List.copyOf(faults);
     }
 
     String text() {

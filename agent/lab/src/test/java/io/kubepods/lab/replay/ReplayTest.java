@@ -94,7 +94,7 @@ class ReplayTest {
     /** The time grows with the waves, their seeds and the questions. All waves with eight seeds each take over 20 minutes of CPU. */
     @Test
     @Tag("stress")
-    @Tag("any-jdk")
+    @Tag("runs-once")
     void restartsAndDelaysMakeNoAnswerWrong() throws IOException {
         replay(ONLY, ReplayTest::stressSeeds, false);
     }

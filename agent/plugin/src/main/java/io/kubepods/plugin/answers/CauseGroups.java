@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class CauseGroups {
     private static final Comparator<Symptom> WORST_FIRST = Comparator.comparing(
                     (Symptom each) -> each.problem().log().isEmpty())
-            .thenComparing(each -> -each.problem().severity());
+            .thenComparingInt(each -> -each.problem().severity());
 
     /** @param subject null if the cause is no object, such as a label that no node has */
     private record Key(@Nullable ObjectRef subject, String id, String detail) {}
@@ -57,8 +57,8 @@ final class CauseGroups {
                 .sorted(Comparator.comparing(Overview.Entry::isOutage)
                         .thenComparing(
                                 each -> OngoingProblem.Level.of(each.problem().severity()))
-                        .thenComparing(each -> each.affected().size())
-                        .thenComparing(each -> each.problem().severity())
+                        .thenComparingInt(each -> each.affected().size())
+                        .thenComparingInt(each -> each.problem().severity())
                         .reversed()
                         .thenComparing(each -> each.subject().path()))
                 .toList();

@@ -111,6 +111,6 @@ public record NodeSummary(
         Stream.of("MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable")
                 .filter(type -> !Api.condition(node, type, "True").isMissingNode())
                 .forEach(state::add);
-        return state;
+        return List.copyOf(state);
     }
 }

@@ -58,14 +58,17 @@ public final class FixCommands {
     }
 
     private static Stream<String> of(Step step) {
-        if (step instanceof Step.Undo undo) {
-            return Stream.of(Kubectl.command("rollout undo", undo.workload(), "--to-revision=" + undo.revision()));
-        } else if (step instanceof Step.Delete delete) {
-            return Stream.of(Kubectl.command("delete", delete.object()));
-        } else if (step instanceof Step.SetStrategy set) {
-            return Stream.of(Kubectl.command(
-                    "patch", set.deployment(), "-p", set.strategy() == Step.Strategy.RECREATE ? RECREATE : NO_SURGE));
-        }
-        return Stream.empty();
+        return switch (step) {
+            case Step.Undo undo ->
+                Stream.of(Kubectl.command("rollout undo", undo.workload(), "--to-revision=" + undo.revision()));
+            case Step.Delete delete -> Stream.of(Kubectl.command("delete", delete.object()));
+            case Step.SetStrategy set ->
+                Stream.of(Kubectl.command(
+                        "patch",
+                        set.deployment(),
+                        "-p",
+                        set.strategy() == Step.Strategy.RECREATE ? RECREATE : NO_SURGE));
+            default -> Stream.empty();
+        };
     }
 }

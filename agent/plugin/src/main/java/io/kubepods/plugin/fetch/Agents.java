@@ -143,7 +143,7 @@ public final class Agents {
                 node -> agents.containsKey(node) && agents.get(node).isReady())); // likely timeouts first
         try {
             for (String node : ordered) {
-                var unused = done.submit(() -> {
+                var _ = done.submit(() -> {
                     try {
                         Connection agent = connection(agents.get(node));
                         question.ask(node, path -> {

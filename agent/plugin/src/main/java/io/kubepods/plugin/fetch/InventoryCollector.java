@@ -98,7 +98,7 @@ final class InventoryCollector {
                     new Listing("Events", "events", namespace),
                     "involvedObject.kind=PersistentVolumeClaim",
                     event -> names.contains(event.name()));
-            found.forEach((name, json) -> claims.computeIfAbsent(namespace, unused -> new HashMap<>())
+            found.forEach((name, json) -> claims.computeIfAbsent(namespace, _ -> new HashMap<>())
                     .put(name, new Described(json, events.about(text(json.path("metadata"), "uid")))));
         }
     }
@@ -107,7 +107,7 @@ final class InventoryCollector {
             List<ApiPod> pods, Function<ApiPod, List<String>> names) {
         Map<String, Set<String>> all = new TreeMap<>();
         pods.forEach(pod -> names.apply(pod)
-                .forEach(name -> all.computeIfAbsent(pod.parsed().namespace(), unused -> new TreeSet<>())
+                .forEach(name -> all.computeIfAbsent(pod.parsed().namespace(), _ -> new TreeSet<>())
                         .add(name)));
         return all.entrySet().stream().limit(MAX_NAMESPACES).toList();
     }

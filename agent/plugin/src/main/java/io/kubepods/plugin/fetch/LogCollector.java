@@ -175,6 +175,6 @@ final class LogCollector {
         Instant startedAt = Api.time(instance.exit, "startedAt");
         return startedAt == null
                 || (lines.get(0).time().isBefore(instance.endedAt().plus(INEXACT))
-                        && lines.get(lines.size() - 1).time().isAfter(startedAt.minus(INEXACT)));
+                        && lines.getLast().time().isAfter(startedAt.minus(INEXACT)));
     }
 }

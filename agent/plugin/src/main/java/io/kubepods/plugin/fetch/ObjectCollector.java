@@ -243,7 +243,7 @@ final class ObjectCollector {
             Event event = Event.of(json);
             String path = text(json.path("metadata"), "namespace") + "/" + event.name();
             if (paths.contains(path) || isWanted.test(event)) {
-                byPath.computeIfAbsent(path, unused -> new ArrayList<>()).add(event);
+                byPath.computeIfAbsent(path, _ -> new ArrayList<>()).add(event);
             }
         });
         byPath.forEach((path, events) -> podEvents.put(path, isRead ? Events.of(events) : Events.UNREADABLE));

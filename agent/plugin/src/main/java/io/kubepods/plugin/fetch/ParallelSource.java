@@ -74,7 +74,7 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
 
     @Override
     public void announceCustom(String resource) {
-        installed.computeIfAbsent(resource, unused -> threads.submit(() -> cluster.mayHave(resource)));
+        installed.computeIfAbsent(resource, _ -> threads.submit(() -> cluster.mayHave(resource)));
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
         return new LogSource() {
             @Override
             public void announce(Request request) {
-                tails.computeIfAbsent(request, unused -> threads.submit(() -> source.tail(request)));
+                tails.computeIfAbsent(request, _ -> threads.submit(() -> source.tail(request)));
             }
 
             @Override

@@ -108,7 +108,7 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
         return list("apps/v1/" + revisionsOf(workload), workload).stream()
                 .filter(workload::owns)
                 .map(Revision::of)
-                .sorted(Comparator.comparing(Revision::number).reversed())
+                .sorted(Comparator.comparingLong(Revision::number).reversed())
                 .toList();
     }
 

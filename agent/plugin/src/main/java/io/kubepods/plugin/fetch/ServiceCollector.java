@@ -71,7 +71,7 @@ final class ServiceCollector {
     }
 
     private void add(Backend backend) {
-        backends.computeIfAbsent(backend.workload().namespace(), unused -> new LinkedHashSet<>())
+        backends.computeIfAbsent(backend.workload().namespace(), _ -> new LinkedHashSet<>())
                 .add(backend);
     }
 
@@ -81,7 +81,7 @@ final class ServiceCollector {
             lists.list(
                     new Listing("Services", "services", namespace),
                     "",
-                    json -> services.computeIfAbsent(Api.namespace(json), unused -> new ArrayList<>())
+                    json -> services.computeIfAbsent(Api.namespace(json), _ -> new ArrayList<>())
                             .add(Service.of(json)));
         }
         return namespace.isEmpty() ? result().all().toList() : services.getOrDefault(namespace, List.of());

@@ -84,7 +84,7 @@ final class WorkloadCollector {
 
     private void addDependent(JsonNode reference, Controller dependent) {
         ObjectRef workload = new ObjectRef(text(reference, "kind"), dependent.namespace(), text(reference, "name"));
-        dependents.computeIfAbsent(workload, unused -> new ArrayList<>()).add(dependent);
+        dependents.computeIfAbsent(workload, _ -> new ArrayList<>()).add(dependent);
     }
 
     private Set<ObjectRef> withEndedPods() {

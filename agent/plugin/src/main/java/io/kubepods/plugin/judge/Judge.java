@@ -78,8 +78,7 @@ public final class Judge {
                  "spec": {"nodeName": "a", "containers": [{"name": "a", "terminationMessagePolicy": "FallbackToLogsOnError"}]},
                  "status": {"containerStatuses": [{"name": "a", "containerID": "a://a",
                    "state": {"terminated": {"containerID": "a://a", "exitCode": 1, "message": "error"}}}]}}""");
-        var unused =
-                new PodDiagnosis(pod, Events.UNREADABLE, Related.NONE, AgentView.SILENT, Instant.EPOCH).diagnosis();
+        var _ = new PodDiagnosis(pod, Events.UNREADABLE, Related.NONE, AgentView.SILENT, Instant.EPOCH).diagnosis();
     }
 
     private Verdicts verdicts() {

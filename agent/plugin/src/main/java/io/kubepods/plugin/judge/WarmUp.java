@@ -47,7 +47,7 @@ final class WarmUp {
         return usualStarts
                 .computeIfAbsent(
                         new Container(pod.parsed().namespace(), pod.parsed().workload(), container),
-                        unused -> usualStart(pod, container))
+                        _ -> usualStart(pod, container))
                 .filter(usual -> !pod.isOlder(startedAt, usual.plus(usual.dividedBy(2))))
                 .map(usual -> Startup.STARTING
                         .note("starting for " + pod.since(startedAt) + ", not ready yet")

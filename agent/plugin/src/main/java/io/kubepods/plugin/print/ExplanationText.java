@@ -185,7 +185,8 @@ public record ExplanationText(
 
     private void replicas(List<Replica> pods, boolean hasProblem) {
         List<Replica> worstFirst = pods.stream()
-                .sorted(Comparator.comparing((Replica pod) -> -pod.diagnosis().severity())
+                .sorted(Comparator.comparingInt(
+                                (Replica pod) -> -pod.diagnosis().severity())
                         .thenComparing(pod -> pod.diagnosis().first().isEmpty())
                         .thenComparing(pod -> !pod.hasOpenAlert() || pod.isDeleted()))
                 .toList();

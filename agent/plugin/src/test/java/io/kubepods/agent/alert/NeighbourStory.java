@@ -221,7 +221,7 @@ final class NeighbourStory {
     }
 
     private void readAlerts() throws IOException {
-        List<Sample> scrape = node.scrapes.get(node.scrapes.size() - 1);
+        List<Sample> scrape = node.scrapes.getLast();
         for (Sample alert : Exposition.of(scrape, "kubepods_alert")) {
             if (alert.label("muted_by").isEmpty() && read.add(alert.labels())) {
                 log.add(node.second() + " s: " + new TreeMap<>(alert.labels()).values());

@@ -67,7 +67,7 @@ public final class ObedientUser implements AutoCloseable {
     }
 
     Spec spec() {
-        return specs.get(specs.size() - 1);
+        return specs.getLast();
     }
 
     public void play() throws IOException {
@@ -114,7 +114,7 @@ public final class ObedientUser implements AutoCloseable {
         for (AlertNode node : nodes) {
             node.pass(1);
             if (isScraped) {
-                rules.add(node.scrapes.get(node.scrapes.size() - 1), now);
+                rules.add(node.scrapes.getLast(), now);
             }
         }
         if (isScraped) {
@@ -124,7 +124,7 @@ public final class ObedientUser implements AutoCloseable {
     }
 
     private List<WorkloadAlerts.Firing> firing() {
-        return alerts.get(alerts.size() - 1);
+        return alerts.getLast();
     }
 
     /** Follows the alert with the highest value that asks for a change. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What scripts use of {@code kubectl kubepods}. The node oak has the demo, and the node elm has no running agent. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("long")
 class PluginContractTest {
     private static final String SCRIPTS = "Scripts written for released versions rely on it.";

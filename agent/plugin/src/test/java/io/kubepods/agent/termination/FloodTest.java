@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The namespace ci has more abnormal ends than the agent keeps. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("stress")
 class FloodTest extends TenantNode {
     private List<TenantPod> runInCi(String name, int count) {

@@ -97,7 +97,7 @@ abstract class AdviseFixture {
     String store(Map<String, Double> columns) throws IOException {
         List<String[]> queries = NeedHistory.queries().entrySet().stream()
                 .map(query -> new String[] {query.getKey(), withoutArguments(query.getValue())})
-                .sorted(Comparator.comparing(query -> -query[1].length()))
+                .sorted(Comparator.comparingInt(query -> -query[1].length()))
                 .toList();
         HttpServer store = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         store.createContext("/", exchange -> {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Workloads for which the highest need is not the right value. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("long")
 class HarmlessAdviceTest extends AdviseFixture {
     private static final double MIB = 1 << 20;

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** {@code deploy/checks/chart} builds the golden file with kubectl, and {@code PluginLiveTest} sends such a build to an API server. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class KustomizeTest extends AdviseFixture {
     private static final Path OVERLAY = Path.of("src/test/resources/kustomize");
 

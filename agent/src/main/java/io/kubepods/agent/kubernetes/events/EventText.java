@@ -27,7 +27,7 @@ final class EventText {
     static String ofEnd(String subject, Problem problem, Termination end) {
         List<String> foreign = otherPods(end)
                 .filter(name -> !name.startsWith("/") && !name.startsWith(end.namespace() + "/"))
-                .sorted(Comparator.comparing(String::length).reversed())
+                .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList();
         return fitting(subject, problem, text -> foreign.stream().reduce(text, EventText::hide));
     }

@@ -96,6 +96,6 @@ public final class PortForward implements WebSocket.Listener, AutoCloseable {
     /** Also closes a connection that opens later. */
     @Override
     public void close() {
-        var unused = socket.thenAccept(open -> open.sendClose(NORMAL_CLOSURE, ""));
+        var _ = socket.thenAccept(open -> open.sendClose(NORMAL_CLOSURE, ""));
     }
 }

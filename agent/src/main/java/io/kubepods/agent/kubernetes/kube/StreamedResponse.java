@@ -41,7 +41,7 @@ record StreamedResponse(HttpResponse<?> head, InputStream body) {
             coming.cancel(true);
         }
         stream.onSubscribe(new Demand(head.body()));
-        var unused = head.body().done().whenComplete((nothing, failure) -> {
+        var _ = head.body().done().whenComplete((nothing, failure) -> {
             if (failure == null) {
                 stream.onComplete();
             } else {

@@ -65,7 +65,7 @@ public final class KubeletStats implements AutoCloseable {
     }
 
     public void awaitFirstAttempt(Duration timeout) throws InterruptedException {
-        boolean unused = firstAttempt.await(timeout.toNanos(), NANOSECONDS);
+        boolean _ = firstAttempt.await(timeout.toNanos(), NANOSECONDS);
     }
 
     /** Closes a response whose deadline has passed. */

@@ -139,7 +139,7 @@ public final class PodEvents implements AutoCloseable {
     private void writeOldest() {
         Waiting oldest;
         synchronized (waiting) {
-            oldest = waiting.remove(waiting.size() - 1);
+            oldest = waiting.removeLast();
         }
         // Unique even for two events at one moment, and after a restart of the agent.
         lastSuffix = Math.max(lastSuffix + 1, System.currentTimeMillis() * 1_000);

@@ -107,7 +107,7 @@ final class ReadinessReader {
                 probe.path("failureThreshold").asInt(3),
                 probe.path("successThreshold").asInt(1));
         long seconds = probe.path("initialDelaySeconds").asInt(0) + attempt * attempts;
-        return probe.isMissingNode() ? 0 : Math.max(0, Math.min(Integer.MAX_VALUE, seconds));
+        return probe.isMissingNode() ? 0 : Math.clamp(seconds, 0, Integer.MAX_VALUE);
     }
 
     private static Instant later(Instant time, @Nullable Instant other) {

@@ -119,7 +119,7 @@ public class Families<T> {
     }
 
     private Family<T> last() {
-        return families.get(families.size() - 1);
+        return families.getLast();
     }
 
     public List<Family<T>> toList() {

@@ -74,6 +74,7 @@ public final class Table<T> {
     }
 
     /** @param exemplars for counters; null for none */
+    @SuppressWarnings("ReferenceEquality") // a changed list is a new object
     public void collect(List<T> subjects, @Nullable Exemplars<T> exemplars, Scrape scrape) {
         if (families.isEmpty()) {
             return;

@@ -142,6 +142,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // reloaded TLS settings are another object
     private void send(ChannelHandlerContext ctx, EncodedResponse encoded, IncomingRequest request) {
         if (!ctx.channel().isActive()) {
             encoded.release();
@@ -153,7 +154,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         HttpRequest head = request.head();
         boolean isKept = request.refusal() == null
                 && HttpUtil.isKeepAlive(head)
-                && tls == connections.security.tls() // another object means that the TLS settings were reloaded
+                && tls == connections.security.tls()
                 && !connections.isClosing;
         connections.security.headers().forEach(response.headers()::set);
         HttpUtil.setKeepAlive(response.headers(), head.protocolVersion(), isKept);

@@ -56,7 +56,7 @@ class CredentialsTest {
     }
 
     private TestApiServer.Request lastRequest() {
-        return server.requests().get(server.requests().size() - 1);
+        return server.requests().getLast();
     }
 
     /** The kubelet's file has the certificate and its key in SEC 1. Other programs write PKCS#1 and PKCS#8. */

@@ -56,6 +56,7 @@ public final class TestProxy implements AutoCloseable {
         thread.start();
     }
 
+    @SuppressWarnings("ReferenceEquality") // TLS wraps the socket
     private void serve(Socket accepted) throws IOException {
         try (accepted) {
             int first = accepted.getInputStream().read();

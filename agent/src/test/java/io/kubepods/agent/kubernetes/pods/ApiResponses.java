@@ -43,7 +43,7 @@ public final class ApiResponses {
         metadata.setResourceVersion("8");
         list.setMetadata(metadata);
         Pod first = list.getItems().get(0);
-        Pod last = list.getItems().get(list.getItems().size() - 1);
+        Pod last = list.getItems().getLast();
         return String.join(
                         "\n", SERIALIZATION.asJson(list), NODE, event("MODIFIED", first), event("DELETED", last), END)
                 .getBytes(UTF_8);

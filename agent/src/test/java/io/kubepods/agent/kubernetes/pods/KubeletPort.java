@@ -293,7 +293,7 @@ record KubeletPort(boolean quadratic, boolean systemd, double throttlingFactor, 
                 .sorted(Comparator.<Pod, Boolean>comparing(
                                 pod -> workingSet.applyAsLong(pod) <= getResourceRequestQuantity(pod))
                         .thenComparing(pod -> pod.getSpec().getPriority())
-                        .thenComparing(pod -> getResourceRequestQuantity(pod) - workingSet.applyAsLong(pod)))
+                        .thenComparingLong(pod -> getResourceRequestQuantity(pod) - workingSet.applyAsLong(pod)))
                 .toList();
     }
 

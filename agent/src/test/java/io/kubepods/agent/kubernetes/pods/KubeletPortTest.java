@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Compares what we expect of 1,000 random pods with a port of the kubelet's functions. */
-@Tag("any-jdk")
+@Tag("runs-once")
 class KubeletPortTest {
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
     private static final int PODS = Effort.of(200, 1_000);

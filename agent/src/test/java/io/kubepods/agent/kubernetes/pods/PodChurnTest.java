@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pods are created, restarted and deleted at random, in a directory tree and on an API server over TLS. The exported names must match. */
-@Tag("any-jdk")
+@Tag("runs-once")
 @Tag("stress")
 class PodChurnTest {
     private static final int PODS = 100;

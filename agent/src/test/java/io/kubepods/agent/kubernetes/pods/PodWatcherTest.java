@@ -263,7 +263,7 @@ class PodWatcherTest extends WatcherScenario {
     }
 
     private TestApiServer.Request lastRequest() {
-        return server.requests().get(server.requests().size() - 1);
+        return server.requests().getLast();
     }
 
     @ParameterizedTest

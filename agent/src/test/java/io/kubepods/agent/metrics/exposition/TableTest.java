@@ -395,11 +395,7 @@ class TableTest {
             if (!Double.isInfinite(number)) {
                 String written = written(number);
                 assertEquals(number, Double.parseDouble(written));
-                // JDKs before 19 sometimes print more digits than needed (JDK-4511638).
-                if (Runtime.version().feature() >= 19
-                        || written.length() >= Double.toString(number).length()) {
-                    assertEquals(Double.toString(number), written);
-                }
+                assertEquals(Double.toString(number), written);
             }
         }
         assertEquals("+Inf", written(Double.POSITIVE_INFINITY));

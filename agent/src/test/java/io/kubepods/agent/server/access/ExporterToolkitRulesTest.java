@@ -23,8 +23,6 @@ import java.util.Map;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -127,8 +125,6 @@ class ExporterToolkitRulesTest {
         check(yaml, client, answer);
     }
 
-    /** Java 17 cannot choose curves for a single server, so the agent refuses them there. */
-    @EnabledForJreRange(min = JRE.JAVA_20)
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             tls_server_config: {SERVER, curve_preferences: [CurveP256, CurveP384, CurveP521, X25519]} | https           | 200
@@ -159,8 +155,7 @@ class ExporterToolkitRulesTest {
                 parameters.setProtocols(new String[] {"TLSv1.2"});
                 parameters.setCipherSuites(suites.toArray(String[]::new));
             } else if (word.startsWith("secp")) {
-                SSLParameters.class.getMethod("setNamedGroups", String[].class).invoke(parameters, (Object)
-                        new String[] {word});
+                parameters.setNamedGroups(new String[] {word});
             } else if (word.contains(":")) {
                 authorization =
                         "Authorization: Basic " + Base64.getEncoder().encodeToString(word.getBytes(UTF_8)) + "\r\n";

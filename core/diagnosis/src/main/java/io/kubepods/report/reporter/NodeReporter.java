@@ -102,7 +102,7 @@ public final class NodeReporter {
         List<Termination> terminations = diagnoses.ends();
         Instant now = diagnoses.now();
         Map<Name, Past> pasts = new HashMap<>();
-        Function<Name, Past> pastOf = name -> pasts.computeIfAbsent(name, unused -> new Past());
+        Function<Name, Past> pastOf = name -> pasts.computeIfAbsent(name, _ -> new Past());
         for (OomSeries series : totals.containers()) {
             pastOf.apply(new Name(series.namespace(), series.pod(), series.container())).ooms =
                     Known.amount(series.counts().incidents());

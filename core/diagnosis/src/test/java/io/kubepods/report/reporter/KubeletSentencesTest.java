@@ -15,7 +15,7 @@ import java.math.BigDecimal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("any-jdk")
+@Tag("runs-once")
 class KubeletSentencesTest {
     private static final long MIB = 1L << 20;
     private static final long GIB = 1L << 30;

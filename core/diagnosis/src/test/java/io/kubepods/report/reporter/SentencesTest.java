@@ -9,7 +9,7 @@ import io.kubepods.sizing.SideEffect;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("any-jdk")
+@Tag("runs-once")
 class SentencesTest {
 
     private static void says(Asked fact, String sentence) {

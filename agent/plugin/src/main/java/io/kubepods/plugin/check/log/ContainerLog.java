@@ -43,7 +43,7 @@ public record ContainerLog(
         if (endedAt != null && problem.id().equals(Failed.ID)) {
             explainExit(problem, excerpt, endedAt, result);
         } else if (problem.has(Trait.IN_CURRENT_LOG) && !problem.hasSuspicion()) {
-            Instant last = lines.get(lines.size() - 1).time();
+            Instant last = lines.getLast().time();
             excerpt.exhaustion(last.minus(ERROR_TO_EXIT))
                     .ifPresent(cause -> result.suspicion("The last error in its log is the cause: " + cause.title + ".")
                             .cause(cause.cause())

@@ -69,9 +69,7 @@ public final class Excerpt {
         Set<String> seen = new HashSet<>();
         for (int i = log.size() - 1; i >= 0; i--) {
             LogLine line = log.get(i);
-            if (line.time()
-                    .plus(LONGEST_SHUTDOWN)
-                    .isBefore(log.get(log.size() - 1).time())) {
+            if (line.time().plus(LONGEST_SHUTDOWN).isBefore(log.getLast().time())) {
                 break;
             }
             if (!StackFrames.isFrame(log, i) && seen.add(line.text().replaceAll("\\d+", "0"))) {

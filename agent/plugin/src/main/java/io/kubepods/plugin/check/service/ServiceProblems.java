@@ -150,7 +150,7 @@ public record ServiceProblems(Service service, Services all) {
             return Optional.of(problem.title(
                                     service + " has the protocol " + port.protocol() + ", but its pods answer on TCP")
                             .fix("Set the protocol of its port to TCP."))
-                    .filter(unused -> isTcp);
+                    .filter(_ -> isTcp);
         }
         String number = declared == null ? port.target() : declared.number();
         List<String> listening = all.listening().getOrDefault(backend.workload(), List.of());
@@ -168,7 +168,7 @@ public record ServiceProblems(Service service, Services all) {
                         .title(service + " probably has the wrong targetPort " + number)
                         .suspicion("The pods' probes use another port too. Whether they also listen on " + number
                                 + " is not known."))
-                .filter(unused -> usesOthers);
+                .filter(_ -> usesOthers);
     }
 
     /** Reports a port that is closed, or open only on a loopback address such as 127.0.0.1, because a Service cannot reach it. */

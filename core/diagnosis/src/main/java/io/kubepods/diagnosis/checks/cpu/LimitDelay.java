@@ -96,7 +96,7 @@ final class LimitDelay {
         if (facts.end() != null) {
             return Math.max(1, byShare);
         }
-        return Math.max(1, Math.min(WORST_INFO, seconds() > 0 ? SEVERITY_OF_SECOND * seconds() : byShare));
+        return Math.clamp(seconds() > 0 ? SEVERITY_OF_SECOND * seconds() : byShare, 1, WORST_INFO);
     }
 
     /** "its CPU limit of 200m" */
