@@ -51,10 +51,10 @@ static void on_term(int number) { _exit(term_code); }
 
 static void in_background(void *(*task)(void *)) {
   pthread_t thread;
-  check(pthread_create(&thread, NULL, task, NULL) == 0, "thread");
+  check(pthread_create(&thread, nullptr, task, nullptr) == 0, "thread");
 }
 
-static long cpu_millis(void) {
+static long cpu_millis() {
   struct timespec used;
   clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
   return used.tv_sec * 1000 + used.tv_nsec / 1000000;
@@ -78,10 +78,10 @@ static void *spin(void *unused) {
   for (;;) {}
 }
 
-static void leave_orphan(void) {
+static void leave_orphan() {
   pid_t child = fork();
   if (child == 0) _exit(fork() < 0);
-  if (child > 0) waitpid(child, NULL, 0);
+  if (child > 0) waitpid(child, nullptr, 0);
   usleep(200000);
 }
 
@@ -92,7 +92,7 @@ static void *serve(void *unused) {
   check(bind(server, (struct sockaddr *)&address, sizeof address) == 0 && listen(server, 128) == 0, "listen");
   for (;;) {
     char request[4096];
-    int client = accept(server, NULL, NULL);
+    int client = accept(server, nullptr, nullptr);
     if (read(client, request, sizeof request) > 0) {
       work(work_millis);
       dprintf(client, "HTTP/1.0 %ld -\r\nContent-Length: 0\r\n\r\n", http_status);
@@ -101,12 +101,12 @@ static void *serve(void *unused) {
   }
 }
 
-static void sleep_forever(void) {
+static void sleep_forever() {
   for (;;) pause();
 }
 
 static void hold(long mib) {
-  check(mmap(NULL, mib * MIB, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0) != MAP_FAILED, "hold");
+  check(mmap(nullptr, mib * MIB, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0) != MAP_FAILED, "hold");
 }
 
 static long cgroup_value(const char *path, const char *key) {
@@ -117,7 +117,7 @@ static long cgroup_value(const char *path, const char *key) {
   return atol(strstr(text, key) + strlen(key));
 }
 
-static long available_mib(void) {
+static long available_mib() {
   long working_set = cgroup_value("/kubepods/memory.current", "") - cgroup_value("/kubepods/memory.stat", "inactive_file");
   return (cgroup_value("/kubepods/memory.max", "") - working_set) / MIB;
 }
@@ -184,7 +184,7 @@ static void *idle(void *unused) {
 
 static void start_threads(long count) {
   pthread_t thread;
-  while (count-- > 0 && !was_refused) was_refused = pthread_create(&thread, NULL, idle, NULL) != 0;
+  while (count-- > 0 && !was_refused) was_refused = pthread_create(&thread, nullptr, idle, nullptr) != 0;
 }
 
 static void limit_threads(long count, const char *level) {

@@ -8,7 +8,6 @@
 #include <semaphore.h>
 #include <signal.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -82,7 +81,7 @@ static double seconds_of(clockid_t clock) {
 
 static void sleep_until(double seconds) {
   struct timespec time = {seconds, fmod(seconds, 1) * 1e9};
-  clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &time, NULL);
+  clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &time, nullptr);
 }
 
 static void fail(const char *what) {
@@ -106,12 +105,12 @@ static long read_number(const char *path, const char *line, const char *key) {
 }
 
 static void start_threads(int count, void *(*body)(void *), void *argument) {
-  for (pthread_t thread; count > 0; count--) pthread_create(&thread, NULL, body, argument);
+  for (pthread_t thread; count > 0; count--) pthread_create(&thread, nullptr, body, argument);
 }
 
 // The server and the neighbour
 
-static void wait_for_collectors(void) {
+static void wait_for_collectors() {
   pthread_mutex_lock(&world);
   while (collectors) pthread_cond_wait(&collected, &world);
   pthread_mutex_unlock(&world);
@@ -182,7 +181,7 @@ static pid_t start_neighbour(struct setup *setup) {
 
 static void stop(pid_t pid) {
   kill(pid, SIGKILL);
-  waitpid(pid, NULL, 0);
+  waitpid(pid, nullptr, 0);
 }
 
 // The kubelet's formula (getCPUWeight of pkg/kubelet/cm/cgroup_manager_linux.go, 1.34).
@@ -333,9 +332,9 @@ static void record(struct setup setup) {
   run->start = seconds_of(CLOCK_MONOTONIC) + 1;
   pid_t neighbour = start_neighbour(&setup), server = start_server(&setup);
   pthread_t client;
-  pthread_create(&client, NULL, send_tasks, NULL);
+  pthread_create(&client, nullptr, send_tasks, nullptr);
   take_samples(&setup);
-  pthread_join(client, NULL);
+  pthread_join(client, nullptr);
   stop(server);
   stop(neighbour);
   rmdir(SERVER);
@@ -349,12 +348,12 @@ static bool read_case(char *line, int size) {
   return fgets(line, size, stdin) && strcmp(line, "end\n") != 0;
 }
 
-int main(void) {
+int main() {
   mkdir("/cgroup", 0755);
-  if (mount("none", "/cgroup", "cgroup2", 0, NULL) != 0) fail("mount");
+  if (mount("none", "/cgroup", "cgroup2", 0, nullptr) != 0) fail("mount");
   write_file("/cgroup/cgroup.subtree_control", "+cpu", 0);
   mkdir(NEIGHBOUR, 0755);
-  run = mmap(NULL, sizeof *run, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  run = mmap(nullptr, sizeof *run, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   struct termios console;
   tcgetattr(STDIN_FILENO, &console);
   console.c_lflag &= ~ECHO;

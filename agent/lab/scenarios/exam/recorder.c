@@ -26,7 +26,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#define NAMES(...) ((const char *[]){__VA_ARGS__, NULL})
+#define NAMES(...) ((const char *[]){__VA_ARGS__, nullptr})
 
 // If these are unchanged, nothing has run in the cgroup. Its other files and its processes are then read in every tenth round.
 static const char **signs_of_life = NAMES("cpu.stat", "memory.current", "cpu.max", "cpu.weight", "memory.max");
@@ -166,7 +166,7 @@ static void record_network(Entry *process, int is_due) {
   struct stat namespace;
   snprintf(path, sizeof path, "%s/ns/net", process->path);
   if (is_due && stat(path, &namespace) == 0) store(process, "net", sprintf(buffer, "net-%ld", namespace.st_ino));
-  Entry *link = find(process, "net"), *known = link ? find(proc, link->text) : NULL;
+  Entry *link = find(process, "net"), *known = link ? find(proc, link->text) : nullptr;
   if (link && (!known || known->seen < rounds)) {
     snprintf(path, sizeof path, "%s/net", process->path);
     record_proc_files(entry(proc, link->text, 1), path, network_files);
@@ -242,7 +242,7 @@ static void record_cgroup(Entry *cgroup, int depth) {
     record_cgroup_files(cgroup, cgroup_files);
     record_attributes(cgroup);
   }
-  int is_in_pod = strstr(cgroup->path, "/kubepods") != NULL;
+  int is_in_pod = strstr(cgroup->path, "/kubepods") != nullptr;
   if (depth > 0) record_tasks(find(cgroup, "cgroup.procs"), is_in_pod, is_due);
   if (is_in_pod) record_tasks(find(cgroup, "cgroup.threads"), is_in_pod, is_due);
 
@@ -269,9 +269,9 @@ static void record_period(Entry *cgroup) {
 
 static void stop(int signal) { is_stopped = signal; }
 
-int main(void) {
+int main() {
   signal(SIGTERM, stop);
-  setvbuf(stdout, NULL, _IOFBF, 1 << 20);
+  setvbuf(stdout, nullptr, _IOFBF, 1 << 20);
   setrlimit(RLIMIT_NOFILE, &(struct rlimit){65536, 65536});
   int log = open("/dev/kmsg", O_RDONLY | O_NONBLOCK);
   // With this priority on the guest's one CPU, nothing runs during a round. So its files are from the same moment.
@@ -280,7 +280,7 @@ int main(void) {
     return 1;
   }
   printf("clock %ld\n", millis(CLOCK_REALTIME) - millis(CLOCK_MONOTONIC));
-  Entry *cgroups = NULL;
+  Entry *cgroups = nullptr;
   for (long due = millis(CLOCK_MONOTONIC), round_due = due; !is_stopped;) {
     long now = millis(CLOCK_MONOTONIC);
     if (now >= round_due) {
@@ -300,6 +300,6 @@ int main(void) {
       record_period(cgroups);
     }
     while (due <= millis(CLOCK_MONOTONIC)) due += 100;
-    clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &(struct timespec){due / 1000, due % 1000 * 1000000}, NULL);
+    clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &(struct timespec){due / 1000, due % 1000 * 1000000}, nullptr);
   }
 }

@@ -158,7 +158,7 @@ for path in "${slices[@]}" "${scopes[@]}"; do
   echo "$seconds /sys/fs/cgroup/$path/cpu.stat"
   for file in memory.current memory.peak memory.stat pids.current cpu.pressure; do echo "15 /sys/fs/cgroup/$path/$file"; done
 done >$state/files
-cc -O2 -o $state/rhythm "$guest/rhythm.c" || exit
+gcc -std=gnu23 -O2 -o $state/rhythm "$guest/rhythm.c" || exit
 
 echo '| program | millicores: lowest, median, highest | anonymous memory | resident memory | series |'
 echo '| --- | --- | --- | --- | --- |'

@@ -18,7 +18,7 @@ int main(int count, char **arguments) {
     struct file {
         int seconds, descriptor;
         char *path;
-    } *files = NULL;
+    } *files = nullptr;
     int size = 0, seconds;
     char path[4096], text[65536];
     while (scanf("%d %4095s", &seconds, path) == 2) {
@@ -28,7 +28,7 @@ int main(int count, char **arguments) {
     struct timespec next;
     clock_gettime(CLOCK_MONOTONIC, &next);
     for (int second = 0;; second++, next.tv_sec++) {
-        clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &next, NULL);
+        clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &next, nullptr);
         for (struct file *file = files; file < files + size; file++) {
             if (second % file->seconds) {
                 continue;

@@ -48,8 +48,8 @@ for (const file of fs.readdirSync(DASHBOARDS).filter(name => name.endsWith('.jso
 for (const version of VERSIONS) {
   execFileSync('npm', ['install', '--silent', '--no-save', '--no-package-lock', `@grafana/schema@${version}`], { stdio: 'inherit' });
   fs.writeFileSync(CHECKED, lines.join('\n')); // npm removes what it has not installed
-  const result = spawnSync('npx', ['tsc', '--noEmit', '--strict', '--skipLibCheck', '--module', 'es2022', '--moduleResolution', 'node',
-    '--target', 'es2022', CHECKED], { stdio: 'inherit' });
+  const result = spawnSync('npx', ['tsc', '--noEmit', '--strict', '--skipLibCheck', '--module', 'es2022', '--moduleResolution', 'bundler',
+    '--resolvePackageJsonExports', 'false', '--target', 'es2022', CHECKED], { stdio: 'inherit' });
   console.log(`Grafana ${version}: ${lines.length} lines checked, ${result.status === 0 ? 'all valid' : 'see above'}`);
   process.exitCode ||= result.status;
 }

@@ -22,7 +22,7 @@ import tools.jackson.databind.ObjectMapper;
 /** The verdicts on real JVMs, Node.js and Go programs: {@code ./mvnw -Pkernel-lab verify}, as root on Debian 12. */
 class KernelLabRuntimesLiveTest {
     private static final String BUILD = """
-            tools/conda-forge-go build -o "$1/spin" scenarios/kernel/spin.go
+            tools/build-go "$1/spin" scenarios/kernel/spin.go
             scenarios/kernel/build-runtimes "$1"
             """;
 

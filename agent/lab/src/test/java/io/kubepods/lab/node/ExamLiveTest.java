@@ -61,7 +61,7 @@ class ExamLiveTest {
                     lab.share.resolve("programs.log"));
         }
         Lab.run(
-                new ProcessBuilder("gcc", "-static", "-O2", "-o", "recorder", "recorder.c")
+                new ProcessBuilder("gcc", "-std=gnu23", "-static", "-O2", "-o", "recorder", "recorder.c")
                         .directory(lab.share.toFile()),
                 lab.share.resolve("recorder.log"));
         SharedCluster.run("exam", lab);

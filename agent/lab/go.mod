@@ -1,0 +1,3 @@
+module kubepods/lab
+
+go 1.27
