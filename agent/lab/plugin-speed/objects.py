@@ -19,7 +19,7 @@ def add_nodes(cluster, kubelet_port, agent_port):
             "allocatable": {"cpu": "16", "memory": "64Gi"},
             "conditions": [{"type": "Ready", "status": "True"}]})
         cluster.create("/api/v1/namespaces/default/pods", {
-            "metadata": {"name": f"agent-{node}", "labels": {"app.kubernetes.io/name": "kubepods-exporter"}},
+            "metadata": {"name": f"agent-{node}", "labels": {"kubepods-exporter/agent": "true"}},
             "spec": {"nodeName": f"node-{node}", "volumes": [{"name": "cgroups", "hostPath": {"path": "/sys/fs/cgroup"}}],
                      "containers": [{"name": "exporter", "image": "agent", "ports": [{"containerPort": agent_port}]}]},
         }, {"phase": "Running"})
