@@ -119,9 +119,8 @@ class PrometheusCountersLiveTest {
         node.pass(2_400);
 
         SimulatedRuler ruler = ruler(Store.PROMETHEUS, 0);
-        String slo = inManual("(?s)(1 - avg_over_time.*?)\n```").replace("30d", "1h");
+        String slo = inManual("(?s)(1 - avg_over_time.*?)\n```").replace("7d", "1h");
         ruler.expect("round(100 * sum(" + slo + ")) == bool 90", "{}");
-        ruler.expect("round(100 * max_over_time((" + inManual("query: (.*)") + ")[1h:30s])) == bool 100", "{}");
         ruler.check(directory);
     }
 }

@@ -41,7 +41,7 @@ class PrometheusQueriesLiveTest {
             prometheus.awaitScrapes(5);
             for (String query : queries) {
                 // A minute stands for the week. PrometheusTopWorkloadsLiveTest checks the results.
-                assertNotEquals("", prometheus.query(query.replaceAll("\\[(30d|7d|12h):\\dm]", "[1m:1s]")), query);
+                assertNotEquals("", prometheus.query(query.replaceAll("\\[(7d|12h):\\dm]", "[1m:1s]")), query);
             }
             String throttled = queries.stream()
                     .filter(query -> query.contains("_problem"))
