@@ -30,6 +30,13 @@ SHAPES = {
 }
 
 
+def share_of_core(rng, percent):
+    millis = rng.uniform(15, 25)
+    return at_random(rng, 10 * percent / millis, millis)
+
+
 def requests(shape, seed, cpus):
-    """With more than two CPUs, each request has more work, so that limits above one core matter."""
+    """With more than two CPUs, each request has more work, so that limits above one core matter. load-130 asks for 130 % of one core."""
+    if shape.startswith('load-'):
+        return share_of_core(random.Random(seed), int(shape.removeprefix('load-')))
     return sorted((time, millis * max(1, cpus / 2)) for time, millis in SHAPES[shape](random.Random(seed)))

@@ -16,12 +16,17 @@ from cgroups import Cgroup
 CPUS = len(os.sched_getaffinity(0))
 SAMPLE_SECONDS = 0.1
 TIMEOUT_SECONDS = 180
+GUNICORN = 'exec gunicorn --pythonpath "$HERE" --workers {} --log-level error --bind 127.0.0.1:$PORT server'
+NGINX = 'sed s/PORT/$PORT/ "$HERE/nginx.conf" >$PORT.conf && exec nginx -e stderr -p . -c $PORT.conf -g "worker_processes {};"'
 SERVERS = {
     'go': 'exec ./server',
     'node': 'exec ./node "$HERE/server.js"',
     'jvm': 'exec java -Xmx128m -cp . Server',
-    'gunicorn': f'exec gunicorn --pythonpath "$HERE" --workers {CPUS + 1} --log-level error --bind 127.0.0.1:$PORT server',
-    'nginx': f'sed s/PORT/$PORT/ "$HERE/nginx.conf" >$PORT.conf && exec nginx -e stderr -p . -c $PORT.conf -g "worker_processes {CPUS};"',
+    'gunicorn': GUNICORN.format(CPUS + 1),
+    'nginx': NGINX.format(CPUS),
+    'go-1': 'GOMAXPROCS=1 exec ./server',
+    'gunicorn-1': GUNICORN.format(1),
+    'nginx-1': NGINX.format(1),
 }
 
 
@@ -89,6 +94,7 @@ def measure(address, requests, pod, container):
     rows = [[value - first for value, first in zip(sample, samples[0])] for sample in samples[1:]]
     return {
         'requests': [[round(due, 3), latency] for (due, _), latency in zip(requests, latencies)],
+        'work_millis': [round(millis, 1) for _, millis in requests],
         'counters': [row[:6] for row in rows],
         'pod_counters': [row[6:10] for row in rows],
         'stalled_usec': [row[10] for row in rows],

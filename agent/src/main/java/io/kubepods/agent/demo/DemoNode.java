@@ -39,6 +39,7 @@ public final class DemoNode implements AutoCloseable {
     public static final List<Example> TOUR = List.of(
             new Example("suggest", "A low throttle ratio, but a long delay"),
             new Example("auth", "A high ratio, but short pauses, so no alert"),
+            new Example("quotes", "An overloaded server that is never throttled"),
             new Example("frontend", "A server that its neighbour ml/indexer delays"),
             new Example("basket", "An OOM kill at a named limit"));
 

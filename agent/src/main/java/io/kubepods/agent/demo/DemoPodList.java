@@ -9,6 +9,7 @@ import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,9 @@ final class DemoPodList {
     private static final String OVERSIZED_HEAP = """
         , "env": [{"name": "NODE_OPTIONS", "value": "--max-old-space-size=128"}]\
         """;
+
+    /** These containers never catch up. A port shows that clients wait for them. */
+    private static final Set<String> WITH_PORT = Set.of("cart", "quotes");
 
     private DemoPodList() {}
 
@@ -143,7 +147,9 @@ final class DemoPodList {
                         container.spec.spec().sidecar() ? ", \"restartPolicy\": \"Always\"" : "",
                         container.spec.workload() == DemoPodSpec.Workload.SPIN ? ", \"livenessProbe\": {}" : "",
                         container.spec.spec().name().equals("webhook") ? OVERSIZED_HEAP : "",
-                        container.spec.spec().name().equals("cart") ? ", \"ports\": [{\"containerPort\": 8080}]" : "");
+                        WITH_PORT.contains(container.spec.spec().name())
+                                ? ", \"ports\": [{\"containerPort\": 8080}]"
+                                : "");
     }
 
     private static String resources(Resources resources) {

@@ -69,6 +69,17 @@ class DelayedSecondsTest {
     }
 
     @Test
+    void acceptedThrottlingAddsNothingFromThenOn() throws IOException {
+        TestPod pod = server();
+        node.repeat(5, 20, () -> pod.throttle(6));
+        pod.accept("throttled");
+        node.pass(2);
+        pod.throttle(3_000);
+        node.pass(300);
+        assertEquals(3, value(), 0.01);
+    }
+
+    @Test
     void singlePausesAddNothing() throws IOException {
         TestPod pod = server();
         node.repeat(100, 2, () -> pod.throttle(1));

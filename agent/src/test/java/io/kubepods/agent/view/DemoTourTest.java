@@ -12,6 +12,7 @@ import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.PlacesOfValue;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.agent.support.StartedDemo;
+import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
@@ -37,9 +38,9 @@ class DemoTourTest {
     }
 
     @Test
-    void threeHaveAnAlert() throws IOException {
+    void fourHaveAnAlert() throws IOException {
         assertEquals(
-                List.of("node_cpu_contention indexer", "oom basket", "throttled suggest"),
+                List.of("node_cpu_contention indexer", "oom basket", "throttled quotes", "throttled suggest"),
                 scrape("kubepods_alert").stream()
                         .filter(each -> each.label("namespace").matches("web|ml"))
                         .map(each -> each.label("alert") + " " + each.label("workload"))
@@ -62,6 +63,15 @@ class DemoTourTest {
                         .filter(row -> names.contains(row.container()))
                         .map(row -> row.container() + ": " + ContainerTable.delay(row.cpu()))
                         .toList());
+    }
+
+    @Test
+    void theServerWithOneThreadIsNeverThrottledAndNeedsReplicas() throws IOException {
+        assertEquals(0, of("quotes", "kubepods_container_cpu_throttle_ratio"));
+        Problem problem =
+                PodSearch.explain(Diagnosed.of(demo), "quotes").problems().getFirst();
+        assertEquals("uses all of its CPU limit of 1", problem.title());
+        assertTrue(problem.fix().startsWith("Add replicas"), problem.fix());
     }
 
     @Test
@@ -135,9 +145,9 @@ class DemoTourTest {
 
     @Test
     void onlyTheHighestShareShowsTheSpikesOfExports() throws IOException {
-        double limit = ofExports("kubepods_container_memory_limit_bytes");
-        assertEquals(0.25, ofExports("kubepods_container_memory_working_set_bytes") / limit, 0.01);
-        assertEquals(0.88, ofExports("kubepods_container_memory_unreclaimable_max_ratio"), 0.01);
+        double limit = of("exports", "kubepods_container_memory_limit_bytes");
+        assertEquals(0.25, of("exports", "kubepods_container_memory_working_set_bytes") / limit, 0.01);
+        assertEquals(0.88, of("exports", "kubepods_container_memory_unreclaimable_max_ratio"), 0.01);
         assertEquals(List.of(), PodSearch.explain(Diagnosed.of(demo), "exports").problems());
     }
 
@@ -158,18 +168,18 @@ class DemoTourTest {
     }
 
     @Test
-    void theOverloadedCartLeadsTheDelays() throws IOException {
+    void theOverloadedServersLeadTheDelays() throws IOException {
         assertEquals(
-                List.of("cart"),
+                List.of("cart", "quotes"),
                 scrape("kubepods_container_cpu_throttle_delay_seconds").stream()
                         .filter(each -> Double.isInfinite(each.value()))
                         .map(each -> each.label("container"))
                         .toList());
     }
 
-    private static double ofExports(String metric) throws IOException {
+    private static double of(String container, String metric) throws IOException {
         return scrape(metric).stream()
-                .filter(each -> each.label("container").equals("exports"))
+                .filter(each -> each.label("container").equals(container))
                 .findFirst()
                 .orElseThrow()
                 .value();

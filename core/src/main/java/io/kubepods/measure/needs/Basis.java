@@ -12,6 +12,8 @@ public record Basis(Kind kind, long amount, boolean isStep) {
     public enum Kind {
         THROTTLED,
         THROTTLED_BY_POD,
+        /** It uses all of its CPU limit, but is hardly throttled. */
+        SATURATED,
         /** The amount is the percentage of time in which it waited. */
         CPU_CONTENTION,
         USUAL_CPU,
@@ -66,8 +68,14 @@ public record Basis(Kind kind, long amount, boolean isStep) {
         /** True if the container was held back, so that its real need may be higher. */
         public boolean isLowerBound() {
             return switch (this) {
-                case THROTTLED, THROTTLED_BY_POD, CPU_CONTENTION, MEMORY_PRESSURE, REFAULTS, OOM_KILL, NODE_SIZE ->
-                    true;
+                case THROTTLED,
+                        THROTTLED_BY_POD,
+                        SATURATED,
+                        CPU_CONTENTION,
+                        MEMORY_PRESSURE,
+                        REFAULTS,
+                        OOM_KILL,
+                        NODE_SIZE -> true;
                 default -> false;
             };
         }

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>docs/benchmarks.md has the results for the seed 31. Its 42 runs have bursts, sparse requests and steady load, periods of 20 to 100 ms, and limits
  * of containers and of pods. The figures for the fix are from the seed 21.
+ *
+ * <p>{@link #overloads} has 20 more runs, of servers with one thread under a limit of 1.
  */
 class LatencyBenchmark {
     private static final long SEED = Long.getLong("latency.seed", 1);
@@ -56,6 +58,9 @@ class LatencyBenchmark {
     private static final List<Long> PERIODS =
             List.of(100_000L, 100_000L, 100_000L, 100_000L, 50_000L, 100_000L, 100_000L, 100_000L, 20_000L);
 
+    private static final List<String> WITH_ONE_THREAD = List.of("node", "go-1", "gunicorn-1", "nginx-1");
+    private static final List<Integer> LOADS_IN_PERCENT = List.of(60, 80, 90, 110, 130);
+
     @TempDir
     Path directory;
 
@@ -73,6 +78,32 @@ class LatencyBenchmark {
         if (given == null) {
             cure(runs.stream().filter(run -> run.delay() >= UNHURT).toList());
         }
+    }
+
+    /** A server counts as overloaded by its median wait, because random arrivals make some requests wait at any load. */
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void overloads() throws Exception {
+        List<Judgement> judged = new ArrayList<>();
+        for (String server : WITH_ONE_THREAD) {
+            for (int load : LOADS_IN_PERCENT) {
+                Run.Setup setup = new Run.Setup(server, Run.Setup.SHARE_OF_CORE + load, 100 * SEED + judged.size(), CPUS, "both", 100_000);
+                Run run = withLimit(setup, 1_000);
+                Judgement agent = Judgement.of(run, TICK, directory);
+                judged.add(agent);
+                System.out.printf(
+                        Locale.ROOT,
+                        "%-56s median wait %6.3f s, use %5.1f %%, delayed %5.1f %%, agent %5.1f %% %s%n",
+                        run,
+                        run.medianWait(),
+                        100 * run.use(),
+                        100 * run.delayedShare(),
+                        100 * agent.delayedShare(),
+                        agent.hasAlert() ? "alert" : "");
+            }
+        }
+        printAlerts("for a median wait from 200 ms", judged, each -> each.run().medianWait() >= HURT);
+        printAlerts("for a median wait under 100 ms", judged, each -> each.run().medianWait() < UNHURT);
     }
 
     /** Each shape runs twice. */
@@ -208,11 +239,14 @@ class LatencyBenchmark {
     }
 
     private Run withAdvice(Run run) throws Exception {
-        long millis = Judgement.of(run, TICK, directory).advisedMillis();
-        if (find(run.setup(), millis).isEmpty()) {
-            record(run.setup(), millis + "m");
+        return withLimit(run.setup(), Judgement.of(run, TICK, directory).advisedMillis());
+    }
+
+    private Run withLimit(Run.Setup setup, long millis) throws Exception {
+        if (find(setup, millis).isEmpty()) {
+            record(setup, millis + "m");
         }
-        return find(run.setup(), millis).orElseThrow();
+        return find(setup, millis).orElseThrow();
     }
 
     private Optional<Run> find(Run.Setup setup, long millis) throws IOException {

@@ -1,5 +1,6 @@
 package io.kubepods.lab.latency;
 
+import java.util.function.IntFunction;
 import io.kubepods.measure.Thresholds;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -32,6 +33,12 @@ record Run(Setup setup, long quotaMicros, double delay, double delayedShare, Jso
 
     /** @param level the cgroup with the limit: container, pod or both */
     record Setup(String server, String shape, long seed, int cpus, String level, long periodMicros) {
+        static final String SHARE_OF_CORE = "load-";
+
+        boolean isShareOfCore() {
+            return shape.startsWith(SHARE_OF_CORE);
+        }
+
         /** The argument of {@code record}. */
         String with(String limits) {
             return String.join(",", server, shape, "" + seed, level, "" + periodMicros / 1_000, limits);
@@ -58,7 +65,10 @@ record Run(Setup setup, long quotaMicros, double delay, double delayedShare, Jso
             if (quota < 0 && !line.has("request_millis")) {
                 unlimited.put(setup, line.get("requests"));
             } else {
-                double[] delays = delays(line.get("requests"), Objects.requireNonNull(unlimited.get(setup)));
+                // A single thread is no faster without a limit, so each request is compared with its own CPU time.
+                double[] delays = setup.isShareOfCore()
+                        ? delaysBeyondWork(line)
+                        : delays(line, i -> Objects.requireNonNull(unlimited.get(setup)).get(i).get(1));
                 runs.add(new Run(
                         setup, quota, Arrays.stream(delays).max().orElseThrow(), delayedShare(line, delays), line));
             }
@@ -76,10 +86,16 @@ record Run(Setup setup, long quotaMicros, double delay, double delayedShare, Jso
         }
     }
 
-    private static double[] delays(JsonNode requests, JsonNode unlimited) {
+    private static double[] delaysBeyondWork(JsonNode line) {
+        return delays(line, i -> line.get("work_millis").get(i));
+    }
+
+    /** @param undisturbed the milliseconds that each request needs, by its index */
+    private static double[] delays(JsonNode line, IntFunction<JsonNode> undisturbed) {
+        JsonNode requests = line.get("requests");
         return IntStream.range(0, requests.size())
                 .mapToDouble(i -> (requests.get(i).get(1).asDouble()
-                                - unlimited.get(i).get(1).asDouble())
+                                - undisturbed.apply(i).asDouble())
                         / 1e3)
                 .toArray();
     }
@@ -96,6 +112,19 @@ record Run(Setup setup, long quotaMicros, double delay, double delayedShare, Jso
         return Math.min(
                 1,
                 1e3 * millis.cardinality() / STEP_MICROS / line.get("counters").size());
+    }
+
+    /** The median of the seconds that its requests have waited. Only for a load that is a share of one core. */
+    double medianWait() {
+        double[] waits = delaysBeyondWork(line);
+        Arrays.sort(waits);
+        return waits[waits.length / 2];
+    }
+
+    /** The share of its limit that the server has used. */
+    double use() {
+        JsonNode rows = line.get("counters");
+        return rows.get(rows.size() - 1).get(0).asDouble() / rows.size() / STEP_MICROS / (limitMillis() / 1e3);
     }
 
     /** A neighbour that is no server requests eight cores. */

@@ -90,6 +90,19 @@ class RuntimeChecksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            GOMEMLIMIT | 1660 | 5120 | …has reached GOMEMLIMIT (1638Mi)…First raise GOMEMLIMIT, which may be enough. Raise its limits.cpu.
+            GOMEMLIMIT | 1200 | 5120 | …by its CPU limit of 3. Raise its limits.cpu.
+            GOMEMLIMIT | 1660 | 1820 | …by its CPU limit of 3. Raise its limits.cpu.
+            -Xmx       | 1660 | 5120 | …by its CPU limit of 3. Raise its limits.cpu.
+            """)
+    void throttlingNamesAFullGomemlimitIfItCanRise(String option, int held, int limit, String expected) {
+        String facts =
+                "cpu.own.share=1, cpu.own.limitCores=3, heap.option=%s, heap.bytes=1638Mi, memory.anonBytes=%dMi, memory.limitBytes=%dMi";
+        assertVerdict(expected, verdict(new Throttled(), runtime(facts.formatted(option, held, limit))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             2048 | 99 | …exceeds the limit…Raise limits.memory from 100Mi to 1124Mi…
             32   | 99 | …At least 67Mi of it were outside the heap…direct buffers…
             2048 | 20 | …find out what fills the memory…
