@@ -34,7 +34,7 @@ class OneScreenTest {
     void theFirstAnswersOfTheDemoFit() throws IOException {
         Set<String> pods = new TreeSet<>();
         assertAnswersFit(StartedDemo.sampler(), pods);
-        assertEquals(25, pods.size());
+        assertEquals(26, pods.size());
     }
 
     /** The demo's slowest cycle of terminations takes 490 s. */
@@ -51,7 +51,7 @@ class OneScreenTest {
                 demo.tick();
             }
         }
-        assertEquals(25, pods.size());
+        assertEquals(26, pods.size());
     }
 
     /** @param pods those seen so far. It adds the node's current ones */
