@@ -1,5 +1,0 @@
-/** Observes how much CPU and memory a container uses, and has the values for what it needs. */
-@NullMarked
-package io.kubepods.measure.needs;
-
-import org.jspecify.annotations.NullMarked;

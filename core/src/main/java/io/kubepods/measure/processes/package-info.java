@@ -1,5 +1,0 @@
-/** Watches the processes and threads of containers, to detect a runtime such as the JVM or Go. */
-@NullMarked
-package io.kubepods.measure.processes;
-
-import org.jspecify.annotations.NullMarked;
