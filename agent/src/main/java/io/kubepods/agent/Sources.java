@@ -96,7 +96,7 @@ public sealed class Sources implements LocalNode permits DemoSources {
         sampler = new NodeSampler(files, files, cgroupfs, procfs, names, clock);
         diagnostics = Diagnostics.attachTo(sampler);
         diagnostics.adviseWith(config.metrics().advice(), !hasMultiGenLru(cgroupfs));
-        diagnostics.useThresholds(config.metrics().thresholds());
+        sampler.settings().useThresholds(config.metrics().thresholds());
         Supplier<DiskSpace> diskSpace = stats == null ? () -> DiskSpace.OFF : stats::diskSpace;
         VerdictEvents.Sink sink = events == null ? null : events::offer;
         lifecycle = new SamplerLifecycle(diagnostics, config.kmsg(), state, sink, diskSpace, clock, stateThread);

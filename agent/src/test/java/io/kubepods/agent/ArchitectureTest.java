@@ -36,6 +36,7 @@ class ArchitectureTest {
         Layers.check(OURS, GROUPS);
     }
 
+    /** AdviceSettings is a plain value, which MetricSettings only passes on. */
     @Test
     void theKernelsNumbersNeedNoDiagnosis() {
         noClasses()
@@ -44,7 +45,9 @@ class ArchitectureTest {
                 .and()
                 .haveNameNotMatching(".*\\.((Node|Verdict)Metrics|(Advice|Alert|Owner|Problem)Families)(\\$.*)?")
                 .should()
-                .dependOnClassesThat(nameMatching("io\\.kubepods\\.(sizing|diagnosis|alert|tracking|report)\\..*"))
+                .dependOnClassesThat(
+                        nameMatching(
+                                "io\\.kubepods\\.(growth|needs(?!\\.AdviceSettings)|readers|sizing|diagnosis|alert|tracking|report|wiring)\\..*"))
                 .check(OURS);
     }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.agent.support.TestPod;
@@ -23,7 +22,7 @@ class FailedCheckTest extends AlertScenario {
     private static final int MINUTE = 60;
 
     private void use(Thresholds thresholds) {
-        Diagnosed.of(node.agent.sampler()).useThresholds(thresholds);
+        node.agent.sampler().settings().useThresholds(thresholds);
     }
 
     /** The checks of throttling cannot convert this delay to milliseconds. */

@@ -3,14 +3,15 @@ package io.kubepods.agent.alert;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.CallStack;
 import io.kubepods.agent.support.CapturedLog;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.linux.kernel.KernelFiles;
+import io.kubepods.measure.Failures;
 import io.kubepods.model.kubelet.PodSource;
-import io.kubepods.wiring.Failures;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -31,13 +32,9 @@ class FailedDiagnosisTest extends AlertScenario {
     private Throwable bug = new IllegalStateException("a bug");
 
     private <T> T withBug(Class<T> type, T input) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (!failing.isEmpty()
-                            && StackWalker.getInstance()
-                                    .walk(frames ->
-                                            frames.anyMatch(each -> (each.getClassName() + "." + each.getMethodName())
-                                                    .endsWith("." + failing)))) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (!failing.isEmpty() && CallStack.has(failing)) {
                         throw bug;
                     }
                     return method.invoke(input, arguments);

@@ -1,16 +1,16 @@
 package io.kubepods.diagnosis;
 
+import io.kubepods.measure.Failures;
+
 /**
- * What a check or another step of the diagnosis has thrown. Every guard passes it to {@link #caught}, so all survive the same failures.
+ * What a check or another step of the diagnosis has thrown.
  *
  * @param step the id of a check, or the words for another step
  */
 public record Bug(String step, Throwable cause) {
-    /** Throws an {@link OutOfMemoryError} again, because only a restart cures that. A stack overflow or a broken class costs only its step. */
+    /** Throws a {@linkplain Failures#throwIfFatal fatal} cause again. */
     public static Bug caught(String step, Throwable cause) {
-        if (cause instanceof OutOfMemoryError fatal) {
-            throw fatal;
-        }
+        Failures.throwIfFatal(cause);
         return new Bug(step, cause);
     }
 

@@ -69,7 +69,9 @@ public final class Audit {
         Arrays.fill(values, Value.ABSENT);
     }
 
+    /** Drops the expected values, the verdicts and the findings. */
     public void forget() {
+        findings.clear();
         if (spec != null) {
             spec = null;
             expect(List.of(), false);

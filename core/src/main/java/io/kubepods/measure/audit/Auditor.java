@@ -154,7 +154,6 @@ public final class Auditor {
         boolean isEmpty = container.cgroup().sample().cgroupEvents(CgroupEvents.POPULATED) == 0;
         if (!spec.isKnown() || isEmpty || !container.isNamed() || !container.isCurrent()) {
             audit.forget();
-            audit.findings.clear();
             checkFiles(container, now);
             return;
         }

@@ -2,6 +2,7 @@ package io.kubepods.measure.node;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.measure.Failures;
 import io.kubepods.measure.audit.Auditor;
 import io.kubepods.measure.audit.NodeFacts;
 import io.kubepods.model.kubelet.NodeStatus;
@@ -14,7 +15,19 @@ import io.kubepods.model.kubelet.QosClass;
 final class NodeAudit {
     private NodeAudit() {}
 
-    static void check(Auditor auditor, NodeModel model, Slices slices, PodSource source, long now) {
+    /** A failure drops all results, so that no series shows an outdated one. The next sample tries again. */
+    static void check(Auditor auditor, NodeModel model, Slices slices, PodSource source, Failures failures, long now) {
+        try {
+            compare(auditor, model, slices, source, now);
+        } catch (RuntimeException | Error e) {
+            failures.add(e);
+            model.containers().forEach(container -> container.audit().forget());
+            model.pods().forEach(pod -> pod.audit().forget());
+            slices.shown().forEach(slice -> slice.audit().forget());
+        }
+    }
+
+    private static void compare(Auditor auditor, NodeModel model, Slices slices, PodSource source, long now) {
         NodeState node = model.node();
         NodeStatus status = node.status();
         NodeMemory memory = node.memory();

@@ -1,13 +1,12 @@
-package io.kubepods.wiring;
+package io.kubepods.measure;
 
-import io.kubepods.diagnosis.Bug;
 import io.kubepods.linux.kernel.OncePerHour;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a bug in the diagnosis from stopping the exporter. Counts each failure, and logs one an hour. */
+/** Keeps a bug in the diagnosis or the audit from stopping the exporter. Counts each failure, and logs one an hour. */
 public final class Failures {
     private static final Logger log = LoggerFactory.getLogger(Failures.class);
 
@@ -19,26 +18,34 @@ public final class Failures {
     private long count;
     private long failedAt;
 
-    Failures(LongSupplier clock) {
+    public Failures(LongSupplier clock) {
         this.clock = clock;
     }
 
-    /** Runs a stage of the diagnosis, and counts its failure instead of throwing it. */
+    /** Runs a stage, and counts its failure instead of throwing it. */
     public void guard(Runnable stage) {
         try {
             stage.run();
         } catch (RuntimeException | Error e) {
-            add(Bug.caught("a stage", e));
+            add(e);
         }
     }
 
-    public synchronized void add(Bug bug) {
+    /** Throws an {@link OutOfMemoryError} again, because only a restart cures that. A stack overflow or a broken class costs only its step. */
+    public static void throwIfFatal(Throwable cause) {
+        if (cause instanceof OutOfMemoryError fatal) {
+            throw fatal;
+        }
+    }
+
+    public synchronized void add(Throwable cause) {
+        throwIfFatal(cause);
         count++;
         failedAt = clock.getAsLong();
         if (logged.isDue(failedAt)) {
             log.error(
-                    "The diagnosis failed, so problems and new alerts may be missing. The kernel's numbers are not affected. Please report this bug.",
-                    bug.cause());
+                    "The diagnosis failed, so drift, problems and new alerts may be missing. The kernel's numbers are not affected. Please report this bug.",
+                    cause);
         }
     }
 
@@ -46,7 +53,7 @@ public final class Failures {
         return count;
     }
 
-    synchronized boolean isRecent() {
+    public synchronized boolean isRecent() {
         return count > 0 && clock.getAsLong() - failedAt < IMPAIRED_NANOS;
     }
 }
