@@ -5,8 +5,6 @@ import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.node.ContainerState;
-import io.kubepods.measure.node.CpuUsers;
-import io.kubepods.measure.throttling.ContentionDelay;
 import io.kubepods.measure.throttling.NeighbourWaits;
 import io.kubepods.measure.throttling.ShortageStep;
 import java.util.ArrayList;
@@ -16,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Measures how long containers wait for CPUs that others use. It reads each container's cpu.pressure every ten seconds.
  *
- * <p>While the node is short of CPU, it reads the containers that have waited every second. If one is delayed, it also notes what the
- * containers and services use, to find the cause.
+ * <p>While the node is short of CPU, it reads the containers that have waited every second.
  */
 final class CpuPressureReader {
     static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
@@ -27,10 +24,9 @@ final class CpuPressureReader {
 
     private final CgroupReader reader;
     private final CpuShortageReader shortages;
-    private final ServiceCpuReader services;
-    private final CpuUsers users;
     private final CgroupSample sample = new CgroupSample();
     private final List<Track> tracks = new ArrayList<>();
+    private double longestWait = Double.NaN;
 
     /** This reader's notes about one container. */
     private static final class Track {
@@ -52,11 +48,9 @@ final class CpuPressureReader {
         }
     }
 
-    CpuPressureReader(CgroupReader reader, CpuShortageReader shortages, ServiceCpuReader services, CpuUsers users) {
+    CpuPressureReader(CgroupReader reader, CpuShortageReader shortages) {
         this.reader = reader;
         this.shortages = shortages;
-        this.services = services;
-        this.users = users;
     }
 
     void add(ContainerState container) {
@@ -73,6 +67,7 @@ final class CpuPressureReader {
      * @param throttledMicros of all containers so far, summed over CPUs
      */
     void tick(long now, long throttledMicros) {
+        longestWait = Double.NaN;
         if (!shortages.isDue(now)) {
             return;
         }
@@ -81,14 +76,11 @@ final class CpuPressureReader {
         for (int i = 0; i < tracks.size(); i++) {
             longest = Math.max(longest, readIfDue(tracks.get(i), shortage, now));
         }
-        double waited = longest >= ContentionDelay.LEAST_SECONDS ? longest : 0;
-        users.addWait(now, waited);
-        if (users.hasWaits()) {
-            for (int i = 0; i < tracks.size(); i++) {
-                addUse(tracks.get(i).container, waited, now);
-            }
-            services.read(now, waited);
-        }
+        longestWait = longest;
+    }
+
+    double longestWait() {
+        return longestWait;
     }
 
     /**
@@ -118,11 +110,5 @@ final class CpuPressureReader {
         }
         long weight = container.cgroup().sample().single(CgroupFile.CPU_WEIGHT); // scrapes read it
         return waits.addPressure(now, container.hasQuotaAbovePod() ? Value.ABSENT : full, weight, shortage);
-    }
-
-    private static void addUse(ContainerState container, double waitedSeconds, long now) {
-        if (!UsageReader.isKnownSandbox(container)) {
-            container.cpu().neighbours().addUse(now, waitedSeconds);
-        }
     }
 }

@@ -1,7 +1,12 @@
-package io.kubepods.measure.node;
+package io.kubepods.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
-import io.kubepods.measure.throttling.ShortageUse;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.readers.UsageReader;
+import io.kubepods.measure.throttling.ContentionDelay;
+import io.kubepods.measure.throttling.NeighbourWaits;
 import io.kubepods.model.FairShare;
 import io.kubepods.model.kubelet.Pod;
 import java.util.ArrayList;
@@ -18,6 +23,8 @@ public final class CpuUsers {
     private static final FairShare<User> FAIR =
             FairShare.byNamespace(each -> each.pod == null ? "" : each.pod.namespace());
 
+    private final NodeModel model;
+    private final ServiceCpuReader serviceReader;
     private final ShortageUse waits = new ShortageUse();
     private final Map<Cgroup, User> services = new LinkedHashMap<>();
 
@@ -33,47 +40,66 @@ public final class CpuUsers {
         }
     }
 
+    CpuUsers(NodeModel model, CgroupReader reader) {
+        this.model = model;
+        serviceReader = new ServiceCpuReader(reader);
+    }
+
     /** Call each second, with the longest wait of any container. */
-    public void addWait(long time, double seconds) {
+    void addWait(long time, double longestSeconds) {
         now = time;
+        double seconds = longestSeconds >= ContentionDelay.LEAST_SECONDS ? longestSeconds : 0;
         waits.add(now, seconds, 0);
+        if (hasWaits()) {
+            List<ContainerState> containers = model.containers();
+            for (int i = 0; i < containers.size(); i++) {
+                addUse(Observed.of(containers.get(i)), seconds);
+            }
+            serviceReader.read(now, seconds);
+        }
+    }
+
+    private void addUse(Observed observed, double waitedSeconds) {
+        if (!UsageReader.isKnownSandbox(observed.container())) {
+            NeighbourWaits cpu = observed.container().cpu().neighbours();
+            ShortageUse use = cpu.isStarting(now) ? observed.useAtStart : observed.useInShortage;
+            use.add(now, waitedSeconds, cpu.lastCores());
+        }
     }
 
     /** True if a container has waited for others in the last minutes. */
-    public boolean hasWaits() {
+    private boolean hasWaits() {
         return !Double.isNaN(waits.cores(now));
     }
 
-    public void addService(Cgroup cgroup, ShortageUse use) {
-        services.put(cgroup, new User(null, cgroup.path(), use, false));
+    void add(Cgroup cgroup) {
+        ShortageUse use = serviceReader.add(cgroup);
+        if (use != null) {
+            services.put(cgroup, new User(null, cgroup.path(), use, false));
+        }
     }
 
-    /** @param container null if the cgroup is none */
-    public void remove(Cgroup cgroup, @Nullable ContainerState container) {
+    void remove(Cgroup cgroup) {
+        serviceReader.remove(cgroup);
+        ContainerState container = model.containerOf(cgroup);
         removed.addAll(0, (container == null ? Stream.ofNullable(services.remove(cgroup)) : users(container)).toList());
         removed.removeIf(each -> !each.outlivesItsCgroup() || !(each.use.cores(now) >= MIN_CORES_OF_REMOVED));
         FAIR.trim(removed, MAX_REMOVED);
     }
 
     private static Stream<User> users(ContainerState container) {
+        Observed observed = Observed.of(container);
         Pod pod = container.pod().fromApi();
         return pod == null
                 ? Stream.empty()
                 : Stream.of(
-                        new User(
-                                pod,
-                                container.name(),
-                                container.cpu().neighbours().useInShortage(),
-                                false),
-                        new User(
-                                pod,
-                                container.name(),
-                                container.cpu().neighbours().useAtStart(),
-                                true));
+                        new User(pod, container.name(), observed.useInShortage, false),
+                        new User(pod, container.name(), observed.useAtStart, true));
     }
 
     /** Falls back to the last minute if the agent has measured no single seconds, as with a long tick. */
-    public List<Consumption> all(List<ContainerState> running) {
+    public List<Consumption> all() {
+        List<ContainerState> running = model.shownContainers();
         return hasWaits() ? duringWaits(running) : inLastMinute(running);
     }
 

@@ -1,4 +1,4 @@
-package io.kubepods.measure.readers;
+package io.kubepods.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
@@ -7,11 +7,11 @@ import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.linux.cgroup.Value;
-import io.kubepods.measure.node.CpuUsers;
-import io.kubepods.measure.throttling.ShortageUse;
+import io.kubepods.measure.readers.MemoryReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the CPU time of system services while some container is delayed: each second if they are busy, and otherwise every ten seconds. */
 final class ServiceCpuReader {
@@ -20,7 +20,6 @@ final class ServiceCpuReader {
     private static final CgroupFile[] STAT = {CgroupFile.CPU_STAT};
 
     private final CgroupReader reader;
-    private final CpuUsers users;
     private final CgroupSample sample = new CgroupSample();
     private final List<Service> all = new ArrayList<>();
 
@@ -44,19 +43,21 @@ final class ServiceCpuReader {
         }
     }
 
-    ServiceCpuReader(CgroupReader reader, CpuUsers users) {
+    ServiceCpuReader(CgroupReader reader) {
         this.reader = reader;
-        this.users = users;
     }
 
-    void add(Cgroup cgroup) {
+    /** Returns the use that {@link #read} keeps up to date; null if the cgroup is not followed. */
+    @Nullable
+    ShortageUse add(Cgroup cgroup) {
         if (cgroup.role() == CgroupName.Role.OUTSIDE
                 && all.size() < MAX_SERVICES
                 && MemoryReader.mayBeService(cgroup.path())) {
             Service service = new Service(cgroup);
             all.add(service);
-            users.addService(cgroup, service.use);
+            return service.use;
         }
+        return null;
     }
 
     void remove(Cgroup cgroup) {

@@ -1,4 +1,4 @@
-package io.kubepods.measure.node;
+package io.kubepods.readers;
 
 import io.kubepods.model.kubelet.Pod;
 import org.jspecify.annotations.Nullable;

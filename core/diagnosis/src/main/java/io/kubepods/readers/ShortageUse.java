@@ -1,7 +1,7 @@
-package io.kubepods.measure.throttling;
+package io.kubepods.readers;
 
 /** The CPU use of one container or service in the seconds in which a container waited. A second counts by that wait, and fades within minutes. */
-public final class ShortageUse {
+final class ShortageUse {
     private static final double FADING_NANOS = 300e9;
 
     /** About one short wait ten minutes ago. */
@@ -12,7 +12,7 @@ public final class ShortageUse {
     private double cores;
 
     /** @param usedCores NaN if unknown */
-    public void add(long now, double waitedSeconds, double usedCores) {
+    void add(long now, double waitedSeconds, double usedCores) {
         if (waitedSeconds > 0 && usedCores >= 0) {
             weight = weight(now) + waitedSeconds;
             cores += (usedCores - cores) * waitedSeconds / weight;
@@ -21,12 +21,12 @@ public final class ShortageUse {
     }
 
     /** The faded sum of the waits during which it has existed. */
-    public double weight(long now) {
+    double weight(long now) {
         return weight == 0 ? 0 : weight * Math.exp((lastTime - now) / FADING_NANOS);
     }
 
     /** Its average use during these waits; NaN if there was none in the last minutes. */
-    public double cores(long now) {
+    double cores(long now) {
         return weight(now) < MIN_WEIGHT ? Double.NaN : cores;
     }
 }

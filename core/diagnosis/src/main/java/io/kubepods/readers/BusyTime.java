@@ -1,4 +1,4 @@
-package io.kubepods.measure.readers;
+package io.kubepods.readers;
 
 import io.kubepods.measure.throttling.Delay;
 import java.util.concurrent.TimeUnit;
