@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.PodsFileScenario;
-import io.kubepods.wiring.SavedAlerts;
+import io.kubepods.wiring.SavedDiagnosis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class StateSaverTest extends PodsFileScenario {
         Path path = directory.resolve("state.json");
         StateFile file = StateFile.open(path, node.procfs);
         StateSaver saver = new StateSaver(
-                file, sampler, new SavedAlerts(Diagnosed.of(sampler)), FileThread.withoutTimeout("state file"));
+                file, sampler, new SavedDiagnosis(Diagnosed.of(sampler)), FileThread.withoutTimeout("state file"));
 
         Files.delete(directory);
         tickAndSave(saver);

@@ -9,20 +9,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the alerts and the histories of memory for the state file, and gives them back to the next agent. */
-public final class SavedAlerts {
+public final class SavedDiagnosis {
     private final Diagnostics diagnostics;
     private final NodeSampler sampler;
-    private List<SavedAlert> taken = List.of();
+    private List<SavedAlert> alerts = List.of();
     private FloorHistories.State floors = new FloorHistories.State(Map.of());
 
-    public SavedAlerts(Diagnostics diagnostics) {
+    public SavedDiagnosis(Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
         sampler = diagnostics.sampler();
     }
 
     /** Call before the first tick, and after the terminations were restored. */
-    public void restore(List<SavedAlert> alerts, @Nullable Instant since) {
-        guarded(() -> diagnostics.alerts.restore(alerts, since, sampler.now()));
+    public void restoreAlerts(List<SavedAlert> saved, @Nullable Instant since) {
+        guarded(() -> diagnostics.alerts.restore(saved, since, sampler.now()));
     }
 
     /** Lets no termination from well before this time open an alert, because the previous pod's agent has reported it. For an agent without a saved state. */
@@ -33,22 +33,23 @@ public final class SavedAlerts {
     }
 
     /** After a failure, returns the alerts of the last call, so that the OOM counts are still saved. */
-    public List<SavedAlert> take() {
-        guarded(() -> taken = diagnostics.alerts.save());
-        return taken;
+    public List<SavedAlert> takeAlerts() {
+        guarded(() -> alerts = diagnostics.alerts.save());
+        return alerts;
     }
 
     /** Call before the first tick. */
-    public void restore(FloorHistories.State state) {
+    public void restoreFloors(FloorHistories.State state) {
         guarded(() -> diagnostics.readers().floors().restore(state));
     }
 
-    public FloorHistories.State floors() {
+    /** After a failure, returns the histories of the last call. */
+    public FloorHistories.State takeFloors() {
         guarded(() -> floors = diagnostics.readers().floors().save());
         return floors;
     }
 
-    public @Nullable Instant since() {
+    public @Nullable Instant alertsSince() {
         synchronized (sampler) {
             return diagnostics.alerts.since();
         }
