@@ -36,14 +36,18 @@ class ArchitectureTest {
         Layers.check(OURS, GROUPS);
     }
 
-    /** AdviceSettings is a plain value, which MetricSettings only passes on. */
+    /** AdviceSettings is a plain value, which MetricSettings only passes on. SummaryReader has the kubelet's numbers, not the kernel's. */
     @Test
     void theKernelsNumbersNeedNoDiagnosis() {
         noClasses()
                 .that()
-                .resideInAPackage("io.kubepods.agent.metrics..")
+                .resideInAnyPackage(
+                        "io.kubepods.agent.metrics..",
+                        "io.kubepods.agent.kubernetes.pods..",
+                        "io.kubepods.agent.server..")
                 .and()
-                .haveNameNotMatching(".*\\.((Node|Verdict)Metrics|(Advice|Alert|Owner|Problem)Families)(\\$.*)?")
+                .haveNameNotMatching(
+                        ".*\\.((Node|Verdict)Metrics|(Advice|Alert|Owner|Problem)Families|SummaryReader)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(
                         nameMatching(

@@ -2,7 +2,6 @@ package io.kubepods.readers;
 
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
-import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.CpuStat;
@@ -50,9 +49,7 @@ final class ServiceCpuReader {
     /** Returns the use that {@link #read} keeps up to date; null if the cgroup is not followed. */
     @Nullable
     ShortageUse add(Cgroup cgroup) {
-        if (cgroup.role() == CgroupName.Role.OUTSIDE
-                && all.size() < MAX_SERVICES
-                && MemoryReader.mayBeService(cgroup.path())) {
+        if (all.size() < MAX_SERVICES && MemoryReader.mayBeService(cgroup)) {
             Service service = new Service(cgroup);
             all.add(service);
             return service.use;
