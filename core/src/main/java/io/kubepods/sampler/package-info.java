@@ -1,4 +1,4 @@
-/** Reads this node in ticks and samples, and counts. Start at NodeSampler. It knows no advice, problem, alert or report. */
+/** Reads this node in ticks and samples, and counts. Start at NodeSampler. It reaches the diagnosis only through SamplerListener. */
 @NullMarked
 package io.kubepods.sampler;
 

@@ -1,4 +1,4 @@
-/** Connects advice, problems and alerts to a sampler. Start at Diagnostics. */
+/** Connects the readers, advice, problems and alerts to a sampler, and saves their state. Start at Diagnostics. */
 @NullMarked
 package io.kubepods.wiring;
 

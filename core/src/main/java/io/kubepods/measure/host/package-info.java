@@ -1,4 +1,4 @@
-/** What the machine does to pods: a hypervisor takes CPU time, a disk is busy, or a program kills for memory. */
+/** What the machine does to pods: a hypervisor takes CPU time, or a program kills for memory. The diagnosis adds busy disks. */
 @NullMarked
 package io.kubepods.measure.host;
 

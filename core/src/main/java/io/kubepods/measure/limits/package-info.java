@@ -1,8 +1,4 @@
-/**
- * The limits beside CPU and memory: open files, threads and /dev/shm. {@link io.kubepods.measure.limits.Limits} has what is known about one container.
- *
- * <p>Objects with state are used by the thread that holds the sampler's lock.
- */
+/** Open files, threads and /dev/shm as reports and the record of an end have them. The diagnosis measures them. */
 @NullMarked
 package io.kubepods.measure.limits;
 

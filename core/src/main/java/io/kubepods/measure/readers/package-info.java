@@ -12,8 +12,8 @@
  *   <li>{@code CpuShortageReader} reads cpu.pressure of the root, and finds no shortage.
  * </ol>
  *
- * <p>Every ten seconds, {@code CpuPressureReader} reads each container's cpu.pressure, {@code WaitsReader} the slices' pressure, and {@code
- * MemoryReader} memory.current. Most other files wait for a scrape, in which {@code ScrapeReader} reads them.
+ * <p>Every ten seconds, {@code CpuPressureReader} reads each container's cpu.pressure, and {@code MemoryReader} its memory.current.
+ * Most other files wait for a scrape, in which {@code ScrapeReader} reads them. The diagnosis has readers of its own.
  */
 @NullMarked
 package io.kubepods.measure.readers;

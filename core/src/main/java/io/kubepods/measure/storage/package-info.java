@@ -1,4 +1,4 @@
-/** Disk space of the node and its pods as the kubelet measures it, and how fast it grows. */
+/** Disk space of the node and its pods as the kubelet measures it. The diagnosis finds how fast it grows. */
 @NullMarked
 package io.kubepods.measure.storage;
 
