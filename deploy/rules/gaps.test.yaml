@@ -24,7 +24,7 @@ tests:
     - exp_labels: {cause: pod_limit, alert: oom_loop, setting: limits.memory, namespace: shop, workload_kind: Deployment, workload: web, container: c, severity: critical}
       exp_annotations:
         summary: "Container c of Deployment shop/web keeps running out of memory."
-        description: "It was killed at least three times at a memory limit (pod_limit). Raise limits.memory to 200Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
+        description: "It was killed at least three times, the last time at a memory limit (pod_limit). Raise limits.memory to 200Mi. Run: kubectl kubepods explain Deployment/web -n shop --since 1d"
         runbook_url: https://github.com/kubepods/kubepods-exporter/blob/main/docs/runbooks.md#kubepodsoomloop
 # The agent stays away from minute 10. KubepodsAgentDown takes over.
 - interval: 1m

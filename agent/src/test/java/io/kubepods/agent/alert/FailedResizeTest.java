@@ -12,6 +12,7 @@ import io.kubepods.agent.support.TestPod;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Problem;
+import io.kubepods.model.kubelet.QuantityText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -60,10 +61,10 @@ class FailedResizeTest extends AlertScenario {
         node.pass(30);
         assertEquals(List.of(), alerts());
         killAtPodLimit();
-        assertEquals(List.of("oom"), alerts());
+        assertEquals(List.of("oom_loop"), alerts());
         killAtPodLimit();
         killAtPodLimit();
-        assertEquals(List.of("oom", "oom_loop"), alerts());
+        assertEquals(List.of("oom_loop"), alerts());
     }
 
     private void assertAsksForNewPod() {
@@ -91,13 +92,50 @@ class FailedResizeTest extends AlertScenario {
         node.pass(120);
 
         assertEquals(
-                List.of("failed_resize", "failed_resize"),
+                List.of("failed_resize"),
                 Exposition.of(node.scrapeNow(), "kubepods_alert").stream()
                         .map(each -> each.label("cause"))
                         .toList());
         assertEquals(
                 Map.of("oom_killed", FixWords.REPLACE_POD, "drift", FixWords.REPLACE_POD),
                 node.report("api-0").problems().stream().collect(Collectors.toMap(Problem::id, Problem::fix)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theFirstKillAfterEachResizeReopensTheLoop(boolean reachesKernel) throws IOException {
+        for (int mebibytes : new int[] {256, 384, 512}) {
+            if (reachesKernel) {
+                api.resize(200, mebibytes);
+            } else {
+                api.main.resizeWithoutPod(mebibytes);
+            }
+            node.pass(210);
+            assertEquals(List.of(), alerts());
+            if (reachesKernel) {
+                node.repeat(1, 30, api::oomKill);
+            } else {
+                killAtPodLimit();
+            }
+            String fix = reachesKernel
+                    ? " %dMi limits.memory %s".formatted(mebibytes, QuantityText.bytes(2L * mebibytes << 20))
+                    : "";
+            assertEquals(List.of("oom_loop" + fix), alerts());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aKillOfANewPodOrLongAfterTheResizeIsNoLoop(boolean isNewPod) throws IOException {
+        if (isNewPod) {
+            api = api.replace(200, 256);
+        } else {
+            api.resize(200, 256);
+        }
+        node.pass(isNewPod ? 60 : 1_900);
+        node.repeat(1, 30, api::oomKill);
+
+        assertEquals(List.of("oom 256Mi limits.memory 512Mi"), alerts());
     }
 
     @Test
@@ -126,7 +164,7 @@ class FailedResizeTest extends AlertScenario {
         api.main.backOff(137, "OOMKilled");
         node.pass(40);
 
-        assertEquals(List.of("oom"), alerts());
+        assertEquals(List.of("oom_loop"), alerts());
         assertAsksForNewPod();
     }
 
@@ -137,7 +175,7 @@ class FailedResizeTest extends AlertScenario {
         node.node.write(api.main.path(), "memory.max", (175 << 20) + "\n");
         node.repeat(1, 30, api::killProcess);
 
-        assertEquals(List.of("oom"), alerts());
+        assertEquals(List.of("oom_loop"), alerts());
         assertAsksForNewPod();
     }
 
@@ -148,7 +186,7 @@ class FailedResizeTest extends AlertScenario {
         node.startAgent();
         node.pass(60);
 
-        assertEquals(List.of("oom", "oom_loop"), alerts());
+        assertEquals(List.of("oom_loop"), alerts());
         assertAsksForNewPod();
     }
 
