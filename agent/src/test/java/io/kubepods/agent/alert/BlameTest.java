@@ -109,7 +109,21 @@ class BlameTest extends CrowdedScenario {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"containerd", "kubelet", "crio", "k3s"})
+    @ValueSource(
+            strings = {
+                "docker/4f1c9e07b2d3",
+                "system.slice/docker-4f1c9e07b2d3.scope",
+                "system.slice/k3s-backup.service"
+            })
+    void otherWorkWithTheRuntimesNameMayBeLimited(String cgroup) throws IOException {
+        passBesideBusyService(cgroup);
+
+        assertAlerts("node_cpu_contention system_service /" + cgroup);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"containerd", "kubelet", "crio", "docker", "k3s", "rke2-agent", "snap.microk8s.daemon-kubelite"})
     void theRuntimeIsNeverLimited(String name) throws IOException {
         String service = "system.slice/" + name + ".service";
         passBesideBusyService(service);
