@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class StateSaverTest extends PodsFileScenario {
     @Test
-    void repeatsAFailedWriteUntilItSucceeds() throws IOException {
+    void repeatsAFailedWriteEveryTenSecondsUntilItSucceeds() throws IOException {
         node.bootId("boot");
         Path directory = Files.createDirectory(node.root.resolve("state"));
         Path path = directory.resolve("state.json");
@@ -23,9 +23,10 @@ class StateSaverTest extends PodsFileScenario {
                 file, sampler, new SavedAlerts(Diagnosed.of(sampler)), FileThread.withoutTimeout("state file"));
 
         Files.delete(directory);
-        tickAndSave(saver);
-        tickAndSave(saver);
-        assertEquals(2, file.errors());
+        for (int second = 0; second < 30; second++) {
+            tickAndSave(saver);
+        }
+        assertEquals(3, file.errors());
 
         Files.createDirectory(directory);
         tickAndSave(saver);
