@@ -73,6 +73,26 @@ class MemoryObserverTest {
     }
 
     @Test
+    void aSpikeRaisesNoRequestEvenIfReadingsFallIntoIt() {
+        sample(0, 60, 0);
+        sample(10, 228, 0);
+        observer.between(12 * SECOND, 228 * MIB, 228 * MIB);
+        assertEquals(128 * MIB, observer.request(128 * MIB, limit(), NO_FLOOR).amount());
+
+        sample(22, 60, 0);
+        sample(32, 228, 0);
+        assertEquals(128 * MIB, observer.request(128 * MIB, limit(), NO_FLOOR).amount());
+    }
+
+    @Test
+    void aRequestThatRisesForLastingUseAlsoCoversASpike() {
+        sample(0, 160, 0);
+        sample(10, 228, 0);
+        sample(20, 160, 0);
+        assertEquals(228 * MIB, observer.request(128 * MIB, limit(), NO_FLOOR).amount());
+    }
+
+    @Test
     void theLimitKeepsTheStartForever() {
         sample(0, 50, 0);
         sample(10, 900, 0);
