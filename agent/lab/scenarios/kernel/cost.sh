@@ -107,15 +107,24 @@ pass() {
   for ((i = 0; i < $1 / 15; i++)); do
     read -rt 15 _ <>$state/never
     [[ $2 == - ]] || scrape "$2"
+    working_set >>$state/working-sets
   done
+}
+
+# working_set: that of the program's cgroup in MiB, as the kubelet computes it. It includes what the kernel holds for the program's open files.
+working_set() {
+  awk 'NR == 1 { usage = $1 } $1 == "inactive_file" { printf "%.1f\n", (usage - $2) / 2 ^ 20 }' "$cgroup"/memory.{current,stat}
 }
 
 # measure NAME PORT COMMAND ...: prints a row of the table, and a second one with churn if the program has metrics. PORT is "-" otherwise.
 warm_up=60
 measure() {
-  local name=$1 port=$2 pid churning
+  local name=$1 port=$2 pid cgroup churning
   shift 2
-  "$@" <&0 >$state/log 2>&1 &
+  # The page cache is charged to the cgroup that reads a file first, so the program must be the first to read its own.
+  sync && echo 3 >/proc/sys/vm/drop_caches
+  cgroup=$(mktemp -d /sys/fs/cgroup/measured-XXXX)
+  (echo 0 >"$cgroup/cgroup.procs" && exec "$@") <&0 >$state/log 2>&1 &
   pid=$!
   until [[ $port == - ]] || scrape "$port"; do
     kill -0 $pid || { cat $state/log >&2; exit 1; }
@@ -132,6 +141,7 @@ measure() {
   fi
   kill $pid
   wait $pid
+  rmdir "$cgroup"
 }
 
 # row NAME: warms up and measures the process $pid.
@@ -139,13 +149,14 @@ row() {
   local number before begin shares=()
   pass "$warm_up" "$port"
   [[ $port != - ]] || read -rt 7 _ <>$state/never # so that no window begins or ends with the reads of every 15th second
+  : >$state/working-sets
   for number in 1 2 3; do
     before=$(cpu $pid) begin=${EPOCHREALTIME/./}
     pass "$window" "$port"
     shares+=($((($(cpu $pid) - before) * 10 / (${EPOCHREALTIME/./} - begin)))) # tenths of a millicore
   done
   mapfile -t shares < <(printf '%s\n' "${shares[@]}" | sort -n | sed 's/.$/.&/; s/^\./0./')
-  printf '| %s | %s, %s, %s | %s MiB | %s MiB | ' "$1" "${shares[@]}" "$(memory RssAnon)" "$(memory VmRSS)"
+  printf '| %s | %s, %s, %s | %s MiB | %s MiB | %s MiB | ' "$1" "${shares[@]}" "$(memory RssAnon)" "$(memory VmRSS)" "$(sort -n $state/working-sets | tail -n 1)"
   [[ $port == - ]] || busybox wget -qO- "http://127.0.0.1:$port/metrics" | grep -vc '^#' | tr '\n' ' '
   echo '|'
 }
@@ -160,14 +171,16 @@ for path in "${slices[@]}" "${scopes[@]}"; do
 done >$state/files
 gcc -std=gnu23 -O2 -o $state/rhythm "$guest/rhythm.c" || exit
 
-echo '| program | millicores: lowest, median, highest | anonymous memory | resident memory | series |'
-echo '| --- | --- | --- | --- | --- |'
+echo '| program | millicores: lowest, median, highest | anonymous memory | resident memory | highest working set | series |'
+echo '| --- | --- | --- | --- | --- | --- |'
 measure 'C, files kept open' - $state/rhythm kept <$state/files
 measure 'C, files opened for each read' - $state/rhythm opened <$state/files
 read -ra jvm <<<"$JVM"
 mkfifo $state/events
 exec {events}<>$state/events
-exec {server}< <(exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$guest/../../../../deploy/image/StaticApiServer.java" $state/pods.json $state/kubeconfig <$state/events)
+# The API server gets its own copy of Java, or its cgroup would be charged for the agent's.
+mkdir $state/java && tar -C "$JAVA_HOME" -ch --exclude=src.zip --exclude='*.jsa' bin conf lib | tar -C $state/java -x
+exec {server}< <(exec $state/java/bin/java -XX:TieredStopAtLevel=1 "$guest/../../../../deploy/image/StaticApiServer.java" $state/pods.json $state/kubeconfig <$state/events)
 read -ru "$server" _ || exit
 warm_up=240 measure agent 10990 "$JAVA_HOME/bin/java" "${jvm[@]}" -jar "$JAR" --web.listen-address=127.0.0.1:10990 \
   --kube.config=$state/kubeconfig --kube.node-name=node --state.file=$state/state.json --metrics.profile=lean
