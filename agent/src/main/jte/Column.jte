@@ -4,6 +4,7 @@
 @if(query == null)
   <th scope="col">${title}</th>
 @else
-  !{String sort = order == query.order() ? "descending" : null;}
+  !{String direction = order.isAscending() ? "ascending" : "descending";}
+  !{String sort = order == query.order() ? direction : null;}
   <th scope="col" aria-sort="${sort}"><button form="filter" name="sort" value="${NodeQuery.label(order)}">${title}</button></th>
 @endif

@@ -6,7 +6,10 @@
   @if(!isRunning)
     <p>@template.Text(page.exists() ? "This pod is not running." : page.error(), links)</p>
   @else
-    <p>${ProblemText.capitalized(ExplainText.status(page.pod()))}.${diagnosis.first().isEmpty() ? " " + ProblemText.withoutProblem(page.alerts(), ProblemText.NO_PROBLEM) : ""}</p>
+    <p>${ProblemText.capitalized(ExplainText.status(page.pod()))}.${diagnosis.first().isEmpty() ? " " + ProblemText.withoutProblem(page.alerts(), ExplainText.noProblem(page.pod())) : ""}</p>
+  @endif
+  @if(page.onlyContainer() != null)
+    <p>This page has only the container ${page.onlyContainer()}. <a href="${Html.link(page.pod())}">Show the whole pod</a></p>
   @endif
   @for(var problem : diagnosis.first())
     @template.Problem(problem, page.node().time(), links)

@@ -5,8 +5,7 @@
 @param ContainerTable table
 !{var spark = Sparkline.of(row.cpu().throttledSpans());}
 !{var bar = MemoryBar.of(row.memory());}
-!{var cpuLimit = row.cpu().limitCores() == null ? "" : " / " + HumanUnits.cores(row.cpu().limitCores());}
-!{var memoryLimit = row.memory().limitBytes() == null ? "" : " / " + HumanUnits.bytes(row.memory().limitBytes());}
+!{var memory = ContainerTable.useAndLimit(HumanUnits.bytes(row.memory().workingSetBytes()), HumanUnits.bytes(row.memory().limitBytes()));}
 <tr class="${Html.delayClass(row.problems())}">
   @if(table.isOfNode())
     <th scope="row"><a href="${Html.link(row)}">${row.podPath()}</a> <b>${row.container()}</b></th>
@@ -36,8 +35,8 @@
       </svg>
     @endif
   </td>
-  @template.Cell("CPU", HumanUnits.cores(row.cpu().cores()) + cpuLimit)
-  <td data-is="${row.memory().workingSetBytes() == null && memoryLimit.isEmpty() ? null : "Memory"}">${HumanUnits.bytes(row.memory().workingSetBytes()) + memoryLimit}
+  @template.Cell("CPU", ContainerTable.useAndLimit(HumanUnits.cores(row.cpu().cores()), HumanUnits.cores(row.cpu().limitCores())))
+  <td data-is="${memory.isEmpty() ? null : "Memory"}">${memory}
     @if(ContainerTable.hadSpike(row.memory()))
       <div>highest ${HumanUnits.bytes(row.memory().workingSetMaxBytes())}</div>
     @endif

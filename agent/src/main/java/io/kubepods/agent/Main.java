@@ -51,7 +51,7 @@ public final class Main implements Launcher {
                 text(agent.address()));
         if (config.demo() && config.web().configFile() == null) {
             String url = "http://" + text(agent.address());
-            log.info("Open {} in a browser. It begins with these four pods.", url);
+            log.info("Open {}/?namespace=web in a browser. That namespace has these examples.", url);
             DemoNode.TOUR.forEach(each -> log.info("{}: {}/pod?name=web/{}", each.caption(), url, each.container()));
         }
         Thread.currentThread().join(); // until stop() ends the process

@@ -41,6 +41,7 @@ public final class DemoNode implements AutoCloseable {
             new Example("auth", "A high ratio, but short pauses, so no alert"),
             new Example("quotes", "An overloaded server that is never throttled"),
             new Example("frontend", "A server that its neighbour ml/indexer delays"),
+            new Example("exports", "Spikes of memory between two scrapes"),
             new Example("basket", "An OOM kill at a named limit"));
 
     private static final Logger LOG = LoggerFactory.getLogger(DemoNode.class);

@@ -35,9 +35,17 @@ record PodPage(
         return pod != null || !rows().isEmpty();
     }
 
+    /** Null if the page is about the whole pod. */
+    @Nullable
+    String onlyContainer() {
+        return pod == null ? null : pod.onlyContainer();
+    }
+
     List<ContainerReport> rows() {
+        String only = onlyContainer();
         return node.containers().stream()
                 .filter(row -> row.podPath().equals(name))
+                .filter(row -> only == null || row.container().equals(only))
                 .toList();
     }
 
@@ -75,6 +83,9 @@ record PodPage(
     }
 
     String title() {
+        if (onlyContainer() != null) {
+            return name + ", container " + onlyContainer();
+        }
         return name.isEmpty() ? "No pod" : name;
     }
 

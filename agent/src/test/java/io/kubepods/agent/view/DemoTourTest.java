@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
+import io.kubepods.Repository;
+import io.kubepods.agent.demo.DemoNode;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Exposition;
@@ -14,13 +16,16 @@ import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.agent.support.StartedDemo;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.ContainerOrder;
+import io.kubepods.report.ContainerReport;
 import io.kubepods.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,6 +77,61 @@ class DemoTourTest {
                 PodSearch.explain(Diagnosed.of(demo), "quotes").problems().getFirst();
         assertEquals("uses all of its CPU limit of 1", problem.title());
         assertTrue(problem.fix().startsWith("Add replicas"), problem.fix());
+    }
+
+    @Test
+    void eachPodOfTheReadmeHasACaptionOnThePageThatItLinksTo() throws IOException {
+        String readme = Files.readString(Repository.path("README.md"));
+        String table = readme.substring(readme.indexOf("| question |"), readme.indexOf("## Try it"));
+        Set<String> named = Pattern.compile("`(\\w+)`")
+                .matcher(table)
+                .results()
+                .map(each -> each.group(1))
+                .collect(Collectors.toSet());
+        Set<String> withCaption = Diagnosed.reports(demo).node().containers().stream()
+                .filter(row -> row.namespace().equals("web"))
+                .map(ContainerReport::container)
+                .filter(name ->
+                        DemoNode.TOUR.stream().anyMatch(each -> each.container().equals(name)))
+                .collect(Collectors.toSet());
+
+        assertTrue(readme.contains("<http://localhost:10990/?namespace=web>"));
+        assertEquals(5, named.size());
+        assertTrue(withCaption.containsAll(named), withCaption::toString);
+    }
+
+    @Test
+    void thePageOfOneContainerNamesItAndLinksToItsPod() throws Exception {
+        String page = Rendered.html(Rendered.get(demo, "/pod", Map.of("name", List.of("shop/orders/config-reload"))));
+
+        assertTrue(page.contains("<h1>shop/orders-5f6d7c8b9-nd8zr, container config-reload</h1>"), page);
+        assertTrue(page.contains("No problem found in container config-reload."), page);
+        assertTrue(page.contains("<a href=\"/pod?name=shop%2Forders-5f6d7c8b9-nd8zr\">Show the whole pod</a>"), page);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"name, ascending", "eviction, ascending", "oom_rank, ascending", "cpu, descending"})
+    void theSortedColumnHasItsDirection(String order, String direction) throws Exception {
+        String page = Rendered.html(Rendered.get(demo, "/", Map.of("sort", List.of(order))));
+
+        assertTrue(
+                page.contains("aria-sort=\"" + direction + "\"><button form=\"filter\" name=\"sort\" value=\"" + order),
+                page);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"180m, 500m, 180m / 500m", "'', 500m, limit 500m", "180m, '', 180m"})
+    void aLimitWithoutAUseIsNamed(String use, String limit, String cell) {
+        assertEquals(cell, ContainerTable.useAndLimit(use, limit));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"report-viewer, false", "basket, true"})
+    void onlyABlockThatSetsAValueHasAButtonToCopyIt(String name, boolean hasButton) throws Exception {
+        String page = Rendered.html(Rendered.get(demo, "/pod", Map.of("name", List.of(name))));
+
+        assertTrue(page.contains("<pre class=\"yaml\">" + (hasButton ? "resources:" : "# resources:")), page);
+        assertEquals(hasButton, page.contains("class=\"copy\""));
     }
 
     @Test

@@ -160,9 +160,9 @@ class PagesAgreeTest {
         assertTrue(page("exports").contains("highest 88 %"), page("exports"));
     }
 
-    /** The container has restarted a minute ago, and was always at its limit. */
+    /** The container has restarted three times in the last ten minutes, and was always at its limit. */
     @Test
-    void theSmallGraphHasAGapBeforeARestart() throws Exception {
+    void theSmallGraphCoversEachInstanceWithAGapAtItsRestart() throws Exception {
         String graph = find("<svg class=\"spark\".*?</svg>", page("pricing"))
                 .findFirst()
                 .orElseThrow()
@@ -170,6 +170,6 @@ class PagesAgreeTest {
         List<Integer> starts = find("M(\\d+) ", graph)
                 .map(each -> Integer.parseInt(each.group(1)))
                 .toList();
-        assertTrue(!starts.isEmpty() && starts.stream().allMatch(x -> x > 50), graph);
+        assertEquals(List.of(0, 14, 28, 42), starts.stream().distinct().toList(), graph);
     }
 }

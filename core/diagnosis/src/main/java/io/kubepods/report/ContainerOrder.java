@@ -19,6 +19,11 @@ public enum ContainerOrder {
     OOM_RANK,
     EVICTION;
 
+    /** True if the lowest value comes first. */
+    public boolean isAscending() {
+        return this == NAME || this == OOM_RANK || this == EVICTION;
+    }
+
     public List<ContainerReport> sort(List<ContainerReport> rows) {
         return rows.stream().sorted(withNames()).toList();
     }

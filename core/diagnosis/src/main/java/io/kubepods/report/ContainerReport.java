@@ -83,7 +83,7 @@ public record ContainerReport(
     }
 
     /**
-     * @param workingSetMaxBytes the highest working set of the last ten minutes, with short spikes
+     * @param workingSetMaxBytes the highest working set of the last ten minutes, with short spikes and across restarts
      * @param cacheBytes page cache without shmem
      * @param unreclaimableMaxRatio the highest share of the limit in those ten minutes, without what the kernel can free
      */

@@ -19,6 +19,11 @@ public enum OomCause {
     UNKNOWN;
 
     /** Returns the value of the {@code cause} label. */
+    /** True for the limit of the container or of its pod. */
+    public boolean isLimitInSpec() {
+        return this == CONTAINER_LIMIT || this == POD_LIMIT;
+    }
+
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -11,7 +11,8 @@ public final class CpuHistory {
     /** The number of ten-second spans. */
     public static final int SPANS = Ring.SLOTS;
 
-    private static final long SPAN_NANOS = TimeUnit.SECONDS.toNanos(10);
+    public static final int SPAN_SECONDS = 10;
+    private static final long SPAN_NANOS = TimeUnit.SECONDS.toNanos(SPAN_SECONDS);
     private static final double NANOS_PER_MICRO = 1e3;
 
     /** 1 % of a span. A container that waits less is idle, even if its pod is throttled in every period. */

@@ -124,12 +124,16 @@ public final class NodeReporter {
         }
 
         Map<PodState, Diagnosis> byPod = new HashMap<>();
+        Map<String, List<Termination>> endsByPod =
+                terminations.stream().collect(Collectors.groupingBy(Termination::podUid));
         List<ContainerReport> containers = new ArrayList<>();
         for (ContainerState container : model.shownContainers()) {
             Name name = new Name(container.pod().namespace(), container.pod().name(), container.name());
             Past past = Objects.requireNonNullElseGet(pasts.remove(name), Past::new);
             Diagnosis diagnosis = byPod.computeIfAbsent(container.pod(), diagnoses::of);
-            containers.add(running(container, name, past, diagnosis.about(name.container), now));
+            EarlierInstances earlier = new EarlierInstances(
+                    name.container, endsByPod.getOrDefault(container.pod().uid(), List.of()), now);
+            containers.add(running(container, name, past, earlier, diagnosis.about(name.container), now));
         }
         for (PodState state : model.shownPods()) {
             for (String container : state.containersInSandbox()) {
@@ -219,12 +223,17 @@ public final class NodeReporter {
     }
 
     private static ContainerReport running(
-            ContainerState container, Name name, Past past, Diagnosis diagnosis, Instant now) {
+            ContainerState container,
+            Name name,
+            Past past,
+            EarlierInstances earlier,
+            Diagnosis diagnosis,
+            Instant now) {
         PodState pod = container.pod();
         return row(name, past)
                 .state(pod.qosClass(), true)
                 .verdict(diagnosis.severity(), titles(diagnosis, now).toList(), diagnosis.problems())
-                .measured(cpu(container), memory(container), podLimits(container))
+                .measured(cpu(container, earlier), memory(container, earlier), podLimits(container))
                 .audit(
                         drift(container.audit()),
                         drift(pod.audit()),
@@ -264,11 +273,12 @@ public final class NodeReporter {
         return diagnosis.problems().stream().map(each -> ProblemLine.title(each, now));
     }
 
-    private static Cpu cpu(ContainerState container) {
+    private static Cpu cpu(ContainerState container, EarlierInstances earlier) {
         List<@Nullable Double> spans = new ArrayList<>();
         for (float share : container.history().throttled()) {
             spans.add(Float.isNaN(share) ? null : Math.round(share * 1_000) / 1e3);
         }
+        earlier.addThrottling(spans);
         return new Cpu(
                 Known.number(container.history().coresNow()),
                 Known.number(container.effectiveCpuLimit()),
@@ -281,21 +291,22 @@ public final class NodeReporter {
                 container.cpu().limitDelays().isAtLimit() ? true : null);
     }
 
-    private static Memory memory(ContainerState container) {
+    private static Memory memory(ContainerState container, EarlierInstances earlier) {
         CgroupSample sample = container.cgroup().sample();
         long file = sample.memoryStat(MemoryStat.FILE);
         long shmem = sample.memoryStat(MemoryStat.SHMEM);
         MemoryHistory peaks = container.memoryPeak().history();
+        double highestShare = Math.max(peaks == null ? 0 : peaks.highestShare(), earlier.highestShare());
         return new Memory(
                 Known.amount(sample.single(CgroupFile.MEMORY_CURRENT)),
                 Known.amount(sample.workingSet()),
-                peaks == null ? null : peaks.highest(),
+                peaks == null ? null : Math.max(peaks.highest(), earlier.highestWorkingSet()),
                 Known.amount(container.limit(CgroupFile.MEMORY_MAX)),
                 Known.amount(sample.memoryStat(MemoryStat.ANON)),
                 Known.amount(shmem),
                 Known.amount(sample.memoryStat(MemoryStat.KERNEL)),
                 Known.amount(file < 0 ? Value.ABSENT : Math.max(0, file - Math.max(0, shmem))),
-                peaks == null || peaks.highestShare() == 0 ? null : Math.round(1_000 * peaks.highestShare()) / 1e3);
+                highestShare == 0 ? null : Math.round(1_000 * highestShare) / 1e3);
     }
 
     private static PodLimits podLimits(ContainerState container) {

@@ -1,0 +1,62 @@
+package io.kubepods.agent.view;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.kubepods.Diagnosed;
+import io.kubepods.agent.support.AlertNode;
+import io.kubepods.agent.support.TestPod;
+import io.kubepods.report.ContainerReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The row of a container that was throttled and used 200Mi of 256Mi before its restart. Its new instance is idle, and uses 80Mi. */
+class RestartedContainerTest {
+    private final AlertNode node;
+    private final TestPod pod;
+
+    RestartedContainerTest(@TempDir Path directory) throws IOException {
+        node = new AlertNode(directory, "essential", 30);
+        pod = node.run("shop", "api-0");
+        node.pass(30);
+        pod.use(200);
+        pod.throttle(600);
+        node.pass(60);
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    private ContainerReport rowAfter(int seconds) throws IOException {
+        node.pass(seconds);
+        return Diagnosed.reports(node.agent.sampler()).node().containers().getFirst();
+    }
+
+    @Test
+    void itHasReachedItsLimitForTenMinutesAfterAnOomKill() throws IOException {
+        pod.oomKill();
+
+        ContainerReport row = rowAfter(90);
+        assertEquals(256L << 20, row.memory().workingSetMaxBytes());
+        assertEquals("100 %", ContainerTable.highestShare(row));
+        assertEquals(1, Sparkline.of(row.cpu().throttledSpans()).highest());
+        assertNull(row.cpu().throttledSpans().getLast());
+
+        row = rowAfter(530);
+        assertEquals(80L << 20, row.memory().workingSetMaxBytes());
+        assertEquals("", ContainerTable.highestShare(row));
+        assertEquals(0, Sparkline.of(row.cpu().throttledSpans()).highest());
+    }
+
+    @Test
+    void itKeepsItsHighestWorkingSetAfterACrash() throws IOException {
+        pod.restart(1, "Error");
+
+        assertEquals(200L << 20, rowAfter(90).memory().workingSetMaxBytes());
+    }
+}
