@@ -13,16 +13,26 @@ cd "$share/../../../.." # the repository
 node=$(chroot /host sh -c 'command -v node') port=8083
 
 cat >/etc/kubernetes/manifests/quotes.yaml <<END
-{apiVersion: v1, kind: Pod, metadata: {name: quotes, namespace: web}, spec: {hostNetwork: true, volumes: [{name: host, hostPath: {path: /host}}],
-  containers: [{name: main, image: 'lab/box:1', command: [chroot, /host, '$node', '${PWD#/host}/agent/lab/latency/server.js'],
-    env: [{name: PORT, value: '$port'}], ports: [{containerPort: $port}], resources: {requests: {cpu: 900m}, limits: {cpu: 1}},
-    volumeMounts: [{name: host, mountPath: /host}]}]}}
+apiVersion: v1
+kind: Pod
+metadata: {name: quotes, namespace: web}
+spec:
+  hostNetwork: true
+  volumes: [{name: host, hostPath: {path: /host}}]
+  containers:
+  - name: main
+    image: lab/box:1
+    command: [chroot, /host, '$node', '${PWD#/host}/agent/lab/latency/server.js']
+    env: [{name: PORT, value: '$port'}]
+    ports: [{containerPort: $port}]
+    resources: {requests: {cpu: 500m}, limits: {cpu: 1}}
+    volumeMounts: [{name: host, mountPath: /host}]
 END
 await curl -sf "localhost:$port/1"
 has_ready_pod() { curl -sf localhost:10255/pods >/run/pods.json && jq -e '.items[0].status.containerStatuses[0].ready' /run/pods.json >/dev/null; }
 await has_ready_pod
 
-# The kubelet and the runtime get only the CPU time that is left. This script and its programs keep their share.
+# The kubelet and the runtime get only the CPU time that is left. The agent, Prometheus and the client must not starve, so they leave that slice.
 mkdir /sys/fs/cgroup/lab
 echo $$ >/sys/fs/cgroup/lab/cgroup.procs
 echo 1 >/sys/fs/cgroup/system.slice/cpu.idle
@@ -37,6 +47,7 @@ cat >/run/prometheus.yaml <<END
 END
 prometheus --config.file=/run/prometheus.yaml --storage.tsdb.path=/run/prometheus >"$out/prometheus.log" 2>&1 &
 await has_series kubepods_agent_build_info
+echo 2 >/sys/fs/cgroup/lab/cpu.weight # about 6 % of the busy CPU, so that they are no noisy neighbours
 
 # Each look at the clock or at Prometheus takes CPU time from the server, so this script sleeps.
 apply_load() { # NAME SHARE_OF_A_CORE
