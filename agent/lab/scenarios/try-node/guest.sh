@@ -4,6 +4,7 @@
 #
 #   metrics, page  what the forwarded port serves after the samples have had a delay and an OOM kill
 #   pod            the pod of that run
+#   rancher-page   the page through a server whose address has a path, with kubectl 1.33 from SHARE/bin
 #   before, after  the cluster's namespaces and pods
 set -eum # with job control, a job gets SIGINT as from Ctrl-C
 share=$1 out=$1/out
@@ -39,7 +40,15 @@ await create '' '{apiVersion: v1, kind: Namespace, metadata: {name: own, labels:
 await api own/serviceaccounts/default >/dev/null
 objects >"$out/before"
 
-start watched node-lab
+mkdir -p /run/user-home/.kube
+cat >/run/user-home/.kube/kuberc <<END
+apiVersion: kubectl.config.k8s.io/v1beta1
+kind: Preference
+defaults:
+- {command: delete, options: [{name: interactive, default: "true"}]}
+- {command: logs, options: [{name: follow, default: "true"}, {name: tail, default: "0"}]}
+END
+HOME=/run/user-home start watched node-lab
 await is_ready
 pods | jq '.items[0]' >"$out/pod"
 kubectl apply --validate=false -f deploy/samples.yaml
@@ -50,6 +59,21 @@ curl -sf localhost:10991/ >"$out/page"
 press_ctrl_c
 await is_port_free
 kubectl delete --wait=false -f deploy/samples.yaml
+
+kubectl proxy --port 8001 --api-prefix /k8s/clusters/c-1/ --reject-paths '^$' >/dev/null &
+proxy=$!
+await curl -sfo /dev/null 127.0.0.1:8001/k8s/clusters/c-1/version
+cat >/run/rancher.yaml <<END
+current-context: lab
+contexts: [{name: lab, context: {cluster: lab}}]
+clusters: [{name: lab, cluster: {server: 'http://127.0.0.1:8001/k8s/clusters/c-1'}}]
+END
+PATH=$share/bin:$PATH KUBECONFIG=/run/rancher.yaml start rancher node-lab
+await is_ready
+curl -sf localhost:10991/ >"$out/rancher-page"
+press_ctrl_c
+await is_port_free
+kill $proxy
 
 try without-node
 try wrong-node node-lap

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,6 +29,16 @@ class ClusterTryNodeLiveTest {
                 new ProcessBuilder(
                         Lab.DIRECTORY.resolve("scenarios/try-node/build-image").toString(), image),
                 lab.share.resolve("image.log"));
+        Lab.run(
+                new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "folder=$(\"$0\") && mkdir \"$1\" && cp \"$folder/kubectl\" \"$1\"",
+                        Lab.DIRECTORY
+                                .resolve("scenarios/try-node/install-kubectl")
+                                .toString(),
+                        lab.share.resolve("bin").toString()),
+                lab.share.resolve("kubectl.log"));
         lab.run("cluster", Map.of("IMAGES", image));
     }
 
@@ -49,14 +60,26 @@ class ClusterTryNodeLiveTest {
     }
 
     @Test
-    void namesTheContextAndRemovesEverything() throws IOException {
+    void showsThePageOfAServerWhoseAddressHasAPath() throws IOException {
+        assertTrue(lab.text("rancher-page").contains("kubepods-try-"));
+    }
+
+    /** The first run has a kuberc that makes delete ask, and logs follow. */
+    @ParameterizedTest
+    @ValueSource(strings = {"watched", "rancher"})
+    void namesEachStepAndRemovesEverything(String file) throws IOException {
         assertLinesMatch(
                 List.of(
-                        "Starting a pod on node node-lab of the context lab, in namespace kubepods-try-\\w+\\.",
+                        "Reading node node-lab and its pods in the context lab.",
+                        "Creating a pod in namespace kubepods-try-\\w+\\.",
+                        "Waiting for the pod to start\\. .*",
+                        "Copying the jar into the pod.",
+                        "Waiting for the agent to start.",
+                        "Forwarding port 10991 to the pod.",
                         "Open http://localhost:10991\\. .*",
                         "namespace \"kubepods-try-\\w+\" deleted",
                         "exit 0"),
-                lines("watched"));
+                lines(file));
         assertEquals(lines("before"), lines("after"));
     }
 
@@ -88,7 +111,8 @@ class ClusterTryNodeLiveTest {
             """)
     void aFailureGetsOneSentence(String file, String beginning) throws IOException {
         List<String> lines = lines(file).stream()
-                .filter(line -> !line.matches("Starting .*|\\w+ \"kubepods-try-\\w+\" deleted.*"))
+                .filter(line -> !line.matches(
+                        "(Reading node|Creating a pod|Waiting for the pod) .*|\\w+ \"kubepods-try-\\w+\" deleted.*"))
                 .toList();
         assertEquals(2, lines.size(), lines::toString);
         assertTrue(lines.get(0).startsWith(beginning), lines::toString);
