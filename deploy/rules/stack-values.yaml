@@ -1,5 +1,5 @@
 # Values for the chart kube-prometheus-stack. They send all alerts to Slack, and the critical ones also to PagerDuty. Enter your webhook and your routing key.
-# Helm replaces lists. If you already have routes, put only the four for Kubepods alerts before your own, and copy the receivers and the inhibitions of Kubepods alerts.
+# Helm replaces lists. If you already have routes, put only the five for Kubepods alerts before your own, and copy the receivers and the inhibitions of Kubepods alerts.
 alertmanager:
   config:
     route:
@@ -11,6 +11,9 @@ alertmanager:
         receiver: slack
         group_by: [cluster, container, alertname] # all proxies of a mesh have the same limits
       - {matchers: [alertname = KubepodsCpuContention], receiver: slack, group_by: [cluster, namespace, alertname]}
+      - matchers: [alertname =~ Kubepods.*, 'workload_kind =~ "Job|Workflow|TaskRun"', severity != critical]
+        receiver: slack
+        group_by: [cluster, namespace, alertname] # these workloads often get a new name for each run
       - {matchers: [alertname =~ Kubepods.*], receiver: slack, group_by: [cluster, namespace, workload, severity]}
       # All other alerts, such as the stack's own.
       - {matchers: [severity = critical], receiver: pager, group_by: [cluster, namespace, alertname], continue: true}

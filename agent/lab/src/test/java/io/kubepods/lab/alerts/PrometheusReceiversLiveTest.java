@@ -2,6 +2,7 @@ package io.kubepods.lab.alerts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -300,6 +302,81 @@ class PrometheusReceiversLiveTest {
             assertEquals("platform", message.path("receiver").asString());
             assertEquals(30, message.path("alerts").size());
         }
+    }
+
+    /** Returns the alerts of eight workloads of one kind, with names like generated ones. */
+    private static Stream<Map<String, String>> eight(String alert, String kind, String namespace, String... more) {
+        return IntStream.range(0, 8).mapToObj(i -> {
+            Map<String, String> labels = warning(alert, more);
+            labels.putAll(Map.of("namespace", namespace, "workload_kind", kind, "workload", kind + "-x7k2" + i));
+            return labels;
+        });
+    }
+
+    /** Sends the alerts through the route, and returns each message as its receiver, namespace, alert and number of alerts. */
+    private List<String> messages(String route, List<Map<String, String>> alerts) throws Exception {
+        String receivers = Stream.of("platform", "checkout", "search", "slack")
+                .map("{name: %1$s, webhook_configs: [{url: 'https://chat.example.com/%1$s'}]}"::formatted)
+                .collect(Collectors.joining(", ", "\nreceivers: [", ", {name: pager}, {name: 'null'}]\n"));
+        try (RunningAlertmanager alertmanager = new RunningAlertmanager(
+                directory, route.replaceFirst("(?s)\nreceivers:.*", receivers), "2s", "1h", "4h")) {
+            alertmanager.post(alerts, List.of());
+            List<String> messages = new ArrayList<>();
+            for (int sent = 0; sent < alerts.size(); ) {
+                JsonNode message = alertmanager.messages.take();
+                int count = message.path("alerts").size();
+                sent += count;
+                messages.add("%s %s %s %d"
+                        .formatted(
+                                message.path("receiver").asString(),
+                                message.at("/commonLabels/namespace").asString("several"),
+                                message.at("/commonLabels/alertname").asString("several"),
+                                count));
+            }
+            return messages.stream().sorted().toList();
+        }
+    }
+
+    @ParameterizedTest(name = "route {index}")
+    @MethodSource("routes")
+    void theWarningsOfRunsAreOneMessageForEachNamespaceAndAlert(String route) throws Exception {
+        List<Map<String, String>> alerts = Stream.of(
+                        eight("Oom", "Job", "ci"),
+                        eight("Oom", "Workflow", "ci"),
+                        eight("Oom", "TaskRun", "ci"),
+                        eight("ThrottledTooLong", "Job", "ci"),
+                        eight("Oom", "Job", "data"))
+                .flatMap(each -> each)
+                .toList();
+        assertLinesMatch(
+                List.of(
+                        "(platform|slack) ci KubepodsOom 24",
+                        "(platform|slack) ci KubepodsThrottledTooLong 8",
+                        "(platform|slack) data KubepodsOom 8"),
+                messages(route, alerts));
+    }
+
+    @Test
+    void eachTeamGetsOneMessageForItsOwnRuns() throws Exception {
+        List<Map<String, String>> alerts = Stream.of("checkout", "search", "unknown")
+                .flatMap(team -> eight("Oom", "Job", "ci", "label_team", team))
+                .toList();
+        assertEquals(
+                List.of("checkout ci KubepodsOom 8", "platform ci KubepodsOom 8", "search ci KubepodsOom 8"),
+                messages(RunningAlertmanager.shippedFile(), alerts));
+    }
+
+    @ParameterizedTest(name = "route {index}")
+    @MethodSource("routes")
+    void criticalRunsAndLastingWorkloadsKeepTheirOwnMessages(String route) throws Exception {
+        List<Map<String, String>> alerts = Stream.of("search", "unknown")
+                .flatMap(team -> Stream.of(
+                        eight("OomLoop", "Job", team, "label_team", team, "severity", "critical"),
+                        eight("Oom", "CronJob", team, "label_team", team),
+                        eight("Oom", "Deployment", team, "label_team", team)))
+                .flatMap(each -> each)
+                .toList();
+        assertEquals(alerts.size(), messages(route, alerts).size());
     }
 
     @ParameterizedTest(name = "route {index}")
