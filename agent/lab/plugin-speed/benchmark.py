@@ -1,7 +1,7 @@
 """benchmark.py OTHER_CHECKOUT [PODS]: times the plugin beside another built checkout and kubectl.
 
-Needs etcd, kube-apiserver, kubectl and openssl in the PATH. The default of 30,000 pods takes 5 GB of memory.
-For these pods and without agents, `top -A` took 11 CPU seconds and 118 MiB, and `explain -A` took 19 CPU seconds and 139 MiB.
+Needs etcd, kube-apiserver, kubectl and openssl in the PATH. The default of 30,000 pods takes 5 GB of memory, and kubectl needs more to print them.
+Machines differ, so the CPU time for many pods is also given as a ratio to that of `kubectl get pods -o json`.
 """
 
 import json
@@ -44,11 +44,18 @@ class Benchmark:
             time.sleep(0.2)
         return seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 
-    def compare(self, title, command, kubeconfig, expected, runs=7, names=("other", "this")):
+    def kubectl_cpu(self, scope, runs):
+        """Returns the median CPU seconds that kubectl takes to print the pods of the scope, such as -A."""
+        return statistics.median(self.run(OWN, f"get pods -o json {scope}", self.near, '"kind": "Pod"')[1] for _ in range(runs))
+
+    def compare(self, title, command, kubeconfig, expected, runs=7, names=("other", "this"), kubectl_cpu=None):
         """The checkouts take turns. Prints the medians."""
         rounds = [[self.run(self.checkouts[name], command, kubeconfig, expected) for name in names] for _ in range(runs)]
         medians = [tuple(map(statistics.median, zip(*results))) for results in zip(*rounds)]
         print(f"{title:44}", *(f"{name}: %5.2f s, %5.2f CPU s, %3d MiB " % each for name, each in zip(names, medians)), flush=True)
+        if kubectl_cpu:
+            for name, (_, cpu, _) in zip(names, medians):
+                print(f"  {name}: {cpu / kubectl_cpu:.1f} times the CPU of kubectl get pods -o json", flush=True)
 
     def count(self, command, names=("other", "this")):
         for name in names:
@@ -107,8 +114,9 @@ class Benchmark:
         for number in range(pods // 1_000 - 1):
             self.cluster.create("/api/v1/namespaces", {"metadata": {"name": f"team-{number}"}})
             self.add_healthy(f"team-{number}", 1_000)
-        self.compare(f"top -A, {pods} pods", "kubepods top -A --no-agents", self.near, "7 in trouble", runs=3)
-        self.compare(f"explain -A, {pods} pods", "kubepods explain -A --no-agents", self.near, "2 causes", runs=1, names=["this"])
+        kubectl_cpu = self.kubectl_cpu("-A", runs=3)
+        self.compare(f"top -A, {pods} pods", "kubepods top -A --no-agents", self.near, "7 in trouble", runs=3, kubectl_cpu=kubectl_cpu)
+        self.compare(f"explain -A, {pods} pods", "kubepods explain -A --no-agents", self.near, "2 causes", runs=1, names=["this"], kubectl_cpu=kubectl_cpu)
         self.counted = self.cluster.kubeconfig(self.cluster.counting(0))
         self.count("kubepods explain -A --no-agents", names=["this"])
 

@@ -1,5 +1,6 @@
 """growth.py [CHECKOUT]: times explain for a Deployment with 1,000 and with 10,000 failing pods. Fails above twelve times the CPU.
 
+Machines differ, so each CPU time is also given as a ratio to that of `kubectl get pods -o json` for the same pods.
 Needs etcd, kube-apiserver, kubectl and openssl in the PATH.
 """
 
@@ -66,10 +67,13 @@ def main(checkout=OWN):
             objects.add_nodes(cluster, cluster.kubelet(1), 1)
             worst = 0
             for state, (*_, expected) in STATES.items():
-                commands = [f"kubepods explain deploy/web --no-agents -n {add_failing_rollout(cluster, state, size)}" for size in SIZES]
+                scopes = [f"-n {add_failing_rollout(cluster, state, size)}" for size in SIZES]
+                commands = [f"kubepods explain deploy/web --no-agents {scope}" for scope in scopes]
                 small, large = (min(benchmark.run(Path(checkout).resolve(), each, benchmark.near, expected)[1] for _ in range(2)) for each in commands)
                 worst = max(worst, large / small)
                 print(f"{state:10} {small:5.1f} and {large:5.1f} CPU s: {large / small:4.1f} times", flush=True)
+                for size, scope, cpu in zip(SIZES, scopes, (small, large)):
+                    print(f"  {size:,} pods: {cpu / benchmark.kubectl_cpu(scope, runs=3):.1f} times the CPU of kubectl get pods -o json", flush=True)
             sys.exit(worst > MAX_GROWTH)
         finally:
             cluster.stop()
