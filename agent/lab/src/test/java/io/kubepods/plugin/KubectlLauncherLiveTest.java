@@ -30,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KubectlLauncherLiveTest {
     private static final String ANSWER = "explain cart-0 -o json";
 
+    /** Java cannot use linked classes with this option. */
+    private static final String ADD_OPENS = "--add-opens=java.base/java.lang=ALL-UNNAMED";
+
     private final Path directory;
     private final Path cache;
     private final SimulatedCluster cluster;
@@ -54,7 +57,7 @@ class KubectlLauncherLiveTest {
         environment.put("PATH", System.getenv("PATH"));
         environment.put("JAVA_HOME", System.getProperty("launcher.jdk", System.getProperty("java.home")));
         environment.put("KUBECTL_KUBEPODS_REQUEST_TIMEOUT", "10m");
-        environment.put("KUBECTL_KUBEPODS_JAVA_OPTIONS", "-Xlog:class+load:file=loaded::filecount=0");
+        environment.put("KUBECTL_KUBEPODS_JAVA_OPTIONS", "-Xlog:class+load,aot:file=loaded::filecount=0");
     }
 
     @AfterEach
@@ -127,6 +130,34 @@ class KubectlLauncherLiveTest {
             archive.write(new byte[1 << 20]);
         }
         assertDeletesTheArchive();
+    }
+
+    /** The launcher does not see a change in a file of options, as it does not see one of the machine's memory. */
+    @Test
+    void theArchiveHasLinkedClassesAndJavaRefusesItSilently() throws Exception {
+        Path options = Files.createFile(directory.resolve("options"));
+        addJavaOptions("-XX:VMOptionsFile=options");
+        assertAnswers(start(ANSWER));
+        Files.writeString(options, "-XX:MaxRAM=128m");
+        assertAnswers(start(ANSWER));
+        assertTrue(usedTheArchive());
+        assertTrue(Files.readString(directory.resolve("loaded")).contains("Using AOT-linked classes: true"));
+
+        Files.writeString(options, ADD_OPENS);
+        assertDeletesTheArchive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ADD_OPENS, "-XX:+UseG1GC", "-XX:+UseZGC", "-Xms8m -Xmx64m -Xmn7m"})
+    void theArchiveIsUsedWithTheOptionsOfTheUser(String options) throws Exception {
+        addJavaOptions(options);
+        assertAnswers(start(ANSWER));
+        assertAnswers(start(ANSWER));
+        assertTrue(usedTheArchive());
+    }
+
+    private void addJavaOptions(String options) {
+        environment.merge("KUBECTL_KUBEPODS_JAVA_OPTIONS", " " + options, String::concat);
     }
 
     private RandomAccessFile openArchive() throws IOException {
