@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The counters of terminations, evictions and the agent's errors are scraped at 0 before they rise. */
@@ -54,6 +55,31 @@ class HeldCountersTest {
 
         assertEquals(1, increase("kubepods_pod_evictions_total"));
         assertEquals(1, increase(TERMINATIONS));
+    }
+
+    /** Each round ends a gap. In the last case, each scrape does. */
+    @ParameterizedTest
+    @CsvSource({"300, 1", "300, 20", "300, 60", "600, 20", "600, 300"})
+    void eachOfTwoSlowScrapersCountsEachEventOnce(int interval, int apart) throws IOException {
+        TestPod killed = node.run("shop", "db-0");
+        node.setScraperUp(false);
+        List<Increases> scrapers = List.of(new Increases(), new Increases());
+        for (int round = 0; round < 6; round++) {
+            node.idle(interval - apart);
+            scrapers.get(0).add(node.scrapeNow());
+            node.idle(apart);
+            scrapers.get(1).add(node.scrapeNow());
+            if (round == 1) {
+                killed.oomKill();
+                pod.evict();
+            }
+        }
+
+        for (Increases scraper : scrapers) {
+            assertEquals(1, scraper.of("kubepods_ooms_total"));
+            assertEquals(1, scraper.of("kubepods_pod_evictions_total"));
+            assertEquals(2, scraper.of(TERMINATIONS));
+        }
     }
 
     @Test
