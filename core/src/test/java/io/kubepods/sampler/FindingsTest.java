@@ -176,6 +176,16 @@ class FindingsTest extends NodeScenario {
     }
 
     @Test
+    void aSidecarWithoutALimitNeitherOvercommitsTheNodeNorHidesItsPod() {
+        spec("app cpu=1 mem=1Gi/4Gi");
+        node.cgroup(podPath(2));
+        node.spec(uid(2), "other", PodText.pod("-setup mem=1Gi/3Gi; +proxy; a cpu=1 mem=1Gi/4Gi"), Map.of());
+        assertEquals("", found(), "8 GiB of 8 GiB");
+        node.spec(uid(2), "other", PodText.pod("+proxy; a cpu=1 mem=1Gi/5Gi"), Map.of());
+        assertEquals("limit_far_above_request", found());
+    }
+
+    @Test
     void noFindingForAnUnnamedContainer() {
         spec("app cpu=5m/5m");
         assertEquals("cpu_limit_below_10m", found());

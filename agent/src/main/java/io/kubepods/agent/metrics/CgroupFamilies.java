@@ -10,6 +10,7 @@ import io.kubepods.linux.cgroup.CpuMax;
 import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.linux.cgroup.MemoryEvents;
 import io.kubepods.linux.cgroup.Pressure;
+import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.readers.Extra;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
@@ -120,8 +122,9 @@ final class CgroupFamilies<T> extends Families<T> {
                 .help("Periods at whose end SUBJECT was throttled by its own quota (cpu.stat nr_throttled).");
         // kubepods_container_cpu_throttled_seconds_total, kubepods_pod_cpu_throttled_seconds_total
         add(prefix + "cpu_throttled_seconds_total", counter(limit, cpuStat, CpuStat.THROTTLED_USEC))
-                .help("Time SUBJECT was throttled by its own quota, summed over CPUs. Updated when the throttling ends"
-                        + " (cpu.stat throttled_usec).");
+                .help(
+                        "Time SUBJECT was throttled by its own quota, summed over CPUs (cpu.stat throttled_usec)."
+                                + " Newer kernels split this time between a container and its pod, so use kubepods_container_cpu_stalled_seconds_total.");
         // kubepods_container_cpu_bursts_total, kubepods_pod_cpu_bursts_total
         add(prefix + "cpu_bursts_total", counter(limit, cpuStat, CpuStat.NR_BURSTS))
                 .help("Periods in which SUBJECT used burst time, which is quota saved in earlier periods (cpu.stat"
@@ -210,12 +213,23 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     void memoryUsage() {
+        memoryUsage(_ -> true);
+    }
+
+    /** @param holdsMemory false if the subject's memory is charged to another cgroup */
+    void memoryUsage(Predicate<T> holdsMemory) {
         // kubepods_container_memory_usage_bytes, kubepods_pod_memory_usage_bytes, kubepods_slice_memory_usage_bytes
-        single(prefix + "memory_usage_bytes", CgroupFile.MEMORY_CURRENT)
+        amount(
+                        prefix + "memory_usage_bytes",
+                        state -> holdsMemory.test(state)
+                                ? sample(state).single(CgroupFile.MEMORY_CURRENT)
+                                : Value.ABSENT)
                 .help("Memory charged to SUBJECT, including page cache, tmpfs and kernel memory (memory.current).");
         // kubepods_container_memory_working_set_bytes, kubepods_pod_memory_working_set_bytes,
         // kubepods_slice_memory_working_set_bytes
-        amount(prefix + "memory_working_set_bytes", state -> sample(state).workingSet())
+        amount(
+                        prefix + "memory_working_set_bytes",
+                        state -> holdsMemory.test(state) ? sample(state).workingSet() : Value.ABSENT)
                 .help("Working set of SUBJECT: memory.current minus inactive_file of memory.stat, as the kubelet"
                         + " computes it for eviction.");
     }

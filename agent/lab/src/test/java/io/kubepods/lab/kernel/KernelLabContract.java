@@ -177,6 +177,7 @@ final class KernelLabContract {
         for (String type : STAT_BYTES) {
             put(c, "memory_stat_bytes", "type", type, dump.value(stat, type));
         }
+        put(c, "memory_shmem_bytes", dump.value(stat, "shmem"));
         double faults = dump.value(stat, "pgfault").orElseThrow();
         double major = dump.value(stat, "pgmajfault").orElseThrow();
         put(c, "memory_page_faults_total", "type", "minor", OptionalDouble.of(faults - major));
