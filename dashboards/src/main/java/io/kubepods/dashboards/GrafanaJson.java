@@ -20,11 +20,9 @@ public final class GrafanaJson {
 
     private GrafanaJson() {}
 
-    /** The file's content. */
+    /** The file's content. Arrays are not indented, because the size of a ConfigMap is limited. */
     public static String of(Dashboard dashboard) {
-        DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
-        DefaultPrettyPrinter printer =
-                new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
+        DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n"));
         return new ObjectMapper().writer().with(printer).writeValueAsString(dashboard(dashboard)) + "\n";
     }
 
