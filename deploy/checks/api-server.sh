@@ -6,7 +6,11 @@ start_api_server() {
   local packages programs ports
   mapfile -t packages < <(awk '$1 == "conda-forge" && $2 ~ /^(kubernetes-(server|client|helm)|etcd)=/ { print $2 }' "${BASH_SOURCE%/*}/../../agent/lab/vm/node/packages.txt")
   programs=${XDG_CACHE_HOME:-$HOME/.cache}/kubepods-exporter/kubernetes-$(sha256sum <<<"${packages[*]}" | cut -c1-12)
-  [[ -x $programs/bin/kube-apiserver ]] || micromamba create -y -q -p "$programs" -c conda-forge "${packages[@]}" >/dev/null
+  mkdir -p "${programs%/*}"
+  (
+    flock 9 # two checks may start at once
+    [[ -x $programs/bin/kube-apiserver ]] || micromamba create -y -q -p "$programs" -c conda-forge "${packages[@]}" >/dev/null
+  ) 9>"$programs.lock"
   work=$(mktemp -d)
   trap 'kill -KILL $(jobs -p) 2>/dev/null; wait 2>/dev/null; rm -r "$work"' EXIT
   export PATH=$programs/bin:$PATH KUBECONFIG=$work/kubeconfig KUBECACHEDIR=$work/cache

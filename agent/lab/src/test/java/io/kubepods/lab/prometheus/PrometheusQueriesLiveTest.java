@@ -8,7 +8,6 @@ import io.kubepods.agent.support.RunningJar;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,11 +20,8 @@ class PrometheusQueriesLiveTest {
     @ParameterizedTest
     @ValueSource(strings = {"full", "lean", "essential"})
     void eachQueryHasAResult(String profile, @TempDir Path directory) throws Exception {
-        List<String> queries = Pattern.compile("(?s)```promql\n(.*?)\n```")
-                .matcher(Files.readString(Repository.path("README.md"))
-                        + Files.readString(Repository.path("docs/queries.md")))
-                .results()
-                .flatMap(block -> Stream.of(block.group(1).split("\n\n", -1)))
+        List<String> queries = Stream.of("README.md", "docs/queries.md")
+                .flatMap(page -> ManualQueries.inBlocks(Repository.path(page)))
                 .filter(query -> profile.equals("full") || !query.startsWith("# cAdvisor"))
                 .filter(query -> !profile.equals("essential") || !query.startsWith("# needs the profile lean"))
                 .filter(query -> !query.startsWith("# needs the label team")

@@ -3,10 +3,8 @@ package io.kubepods.lab.prometheus;
 import io.kubepods.Repository;
 import io.kubepods.dashboards.Dashboard;
 import io.kubepods.lab.Lab;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,13 +88,10 @@ class PrometheusTopWorkloadsLiveTest {
         return cluster.expand(query).replace("$__range", "7d").replaceAll("\\$\\w+", ".*");
     }
 
-    private static String inManual(String metric) throws IOException {
-        return Pattern.compile("(?s)```promql\n(.*?)\n```")
-                .matcher(Files.readString(Repository.path("docs/queries.md")))
-                .results()
-                .map(block -> block.group(1).split("\n\n", -1)[0])
+    private static String inManual(String metric) {
+        return ManualQueries.inBlocks(Repository.path("docs/queries.md"))
                 .filter(query -> query.contains("7d") && query.contains(metric))
-                .findAny()
+                .findFirst()
                 .orElseThrow();
     }
 }

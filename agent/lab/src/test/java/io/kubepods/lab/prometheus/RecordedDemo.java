@@ -117,7 +117,8 @@ final class RecordedDemo {
         }
     }
 
-    private static Map<String, String> labels(Sample sample) {
+    /** The labels of a sample after a scrape of node-1. */
+    static Map<String, String> labels(Sample sample) {
         Map<String, String> labels = new HashMap<>(sample.labels());
         labels.values().removeIf(String::isEmpty);
         labels.putAll(TARGET);
