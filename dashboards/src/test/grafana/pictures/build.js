@@ -4,6 +4,14 @@ import { build } from 'esbuild';
 
 const out = process.argv[2];
 
+// Grafana's own graphs keep the names of their lines when they join them, and a colour can depend on the name. The copy on npm lacks that option.
+const keepNames = {
+  name: 'keep-names',
+  setup: bundler => bundler.onLoad({ filter: /graveyard.GraphNG.utils\.mjs$/ }, ({ path }) => ({
+    contents: fs.readFileSync(path, 'utf8').replace('keepOriginIndices: true', '$&, keepDisplayNames: true'),
+  })),
+};
+
 await build({
   entryPoints: ['page.jsx', 'variables.cjs'],
   outdir: out,
@@ -11,6 +19,7 @@ await build({
   jsx: 'automatic',
   define: { 'process.env.NODE_ENV': '"production"' },
   loader: { '.ttf': 'empty' },
+  plugins: [keepNames],
   logLevel: 'error',
 });
 fs.cpSync('page.html', `${out}/page.html`);

@@ -79,6 +79,18 @@ const fits = (inner, outer) =>
 /** Returns the colour of each tile and bar, by its text. */
 export const colors = () => Object.fromEntries([...document.querySelectorAll('[data-color]')].map(({ dataset }) => [dataset.text, dataset.color]));
 
+/** Returns, by the title of each graph, its share of the panel's width, and the colour of each name in its legend. */
+export function graphs() {
+  const graph = panel => ({
+    width: box(panel.querySelector('.u-over')).width / box(panel).width,
+    colors: Object.fromEntries([...panel.querySelectorAll('[data-testid=series-icon]')].map(icon => [icon.closest('li, tr').querySelector('button:not(:has([data-testid=series-icon]))').textContent.trim(), colorOf(icon)])),
+  });
+  return Object.fromEntries(panels().filter(panel => panel.querySelector('.u-over')).map(panel => [panel.dataset.panel, graph(panel)]));
+}
+
+/** The icon of a dashed line has its colour in a gradient. */
+const colorOf = icon => icon.style.cssText.match(/rgba?\([^)]*\)/)[0];
+
 /** Returns the rows of tables, and the texts of other panels, that are fully visible without scrolling. */
 export function firstScreen() {
   return panels().flatMap(panel => {

@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import 'uplot/dist/uPlot.min.css';
 import { prepare } from './fields.js';
-import { colors, drawn, faults, firstScreen } from './measure.js';
+import { colors, drawn, faults, firstScreen, graphs } from './measure.js';
 import { Panel } from './panels.jsx';
 import { Prometheus } from './prometheus.js';
 
@@ -28,7 +28,7 @@ let drawings = 0;
  */
 window.draw = (dashboard, view) => {
   window.seen = null;
-  show(dashboard, view).then(seen => (window.seen = seen), error => (window.seen = { faults: [error.stack], firstScreen: [], colors: {}, height: 0 }));
+  show(dashboard, view).then(seen => (window.seen = seen), error => (window.seen = { faults: [error.stack], firstScreen: [], colors: {}, graphs: {}, height: 0 }));
 };
 
 async function show(dashboard, view) {
@@ -48,7 +48,7 @@ async function show(dashboard, view) {
     </ThemeContext.Provider>));
   await drawn();
   const height = LINE * Math.max(...panels.map(({ gridPos }) => gridPos.y + gridPos.h));
-  return { faults: faults(), firstScreen: firstScreen(), colors: colors(), height };
+  return { faults: faults(), firstScreen: firstScreen(), colors: colors(), graphs: graphs(), height };
 }
 
 /** Different pods keep different names, so that their rows are not merged. */

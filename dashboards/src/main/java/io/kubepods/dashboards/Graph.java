@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * Values over time.
  *
- * @param links where a line leads. Lines with links are pods or workloads, and their legend is a table with the worst first
+ * @param links where a line leads. Lines with links are pods or workloads
  */
 record Graph(
         String title,
@@ -26,6 +26,9 @@ record Graph(
 
     /** By default, Grafana asks for one point for each pixel. It rounds the end of the range down to that step, which hides the last minutes. */
     private static final int POINTS = 3_000;
+
+    /** Gives a pod the same colour in each graph. Before Grafana 11.3, all lines of Prometheus get one colour, because it ignores their legend. */
+    private static final Object BY_NAME = object("mode", "palette-classic-by-name");
 
     enum Shape {
         /** Lines with dots, without which a short spike in a week is invisible. */
@@ -45,6 +48,9 @@ record Graph(
         /** A thin line without an area. */
         DETAIL,
 
+        /** A dashed line for a second cause. It has the name of its pod's first line, and so its colour. */
+        OTHER_CAUSE,
+
         /** One of the pods that make up a total. It links to its dashboard. */
         POD,
 
@@ -57,6 +63,10 @@ record Graph(
     record Line(String legend, String expression, Role role) {
         Line as(Role other) {
             return new Line(legend, expression, other);
+        }
+
+        Line withExpression(String other) {
+            return new Line(legend, other, role);
         }
     }
 
@@ -144,10 +154,10 @@ record Graph(
         if (lines.stream().anyMatch(line -> line.role == Role.POD)) {
             return legendTable("Max", "min", "max"); // for the memory that is left, the minimum matters
         }
-        if (links.isEmpty()) {
-            return object("displayMode", "list", "placement", "bottom", "showLegend", true, "calcs", List.of());
+        if (shape == Shape.BARS && !links.isEmpty()) {
+            return legendTable("Total", "sum");
         }
-        return shape == Shape.BARS ? legendTable("Total", "sum") : legendTable("Last", "last", "max");
+        return object("displayMode", "list", "placement", "bottom", "showLegend", true, "calcs", List.of());
     }
 
     private static Object legendTable(String sortedBy, String... columns) {
@@ -174,7 +184,8 @@ record Graph(
         if (unit != Unit.DELAY) {
             defaults.put("min", 0);
         }
-        defaults.putAll(object("noValue", empty.text, "color", object("mode", "palette-classic")));
+        defaults.putAll(
+                object("noValue", empty.text, "color", links.isEmpty() ? object("mode", "palette-classic") : BY_NAME));
         defaults.put("links", links.stream().map(Link::json).toList());
         defaults.put("custom", custom);
         return defaults;
@@ -195,6 +206,7 @@ record Graph(
         return switch (role) {
             case VALUE -> object();
             case DETAIL -> object("custom.fillOpacity", 0, "custom.lineWidth", 1);
+            case OTHER_CAUSE -> object("custom.showPoints", "never", "custom.lineStyle", dashes(6));
             case POD -> object("custom.fillOpacity", 0, "links", List.of(Link.POD_OF_LINE.json()));
             case REPLICA ->
                 faint("#8e8e9e99", "custom.hideFrom", object("legend", true, "tooltip", false, "viz", false));

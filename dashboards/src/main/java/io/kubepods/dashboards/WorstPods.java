@@ -22,7 +22,7 @@ record WorstPods(Variable now, Variable peak) {
 
     /** Applies {@link Graph#peak} to each series of the line. */
     static Graph.Line peaks(Graph.Line line) {
-        return Graph.line(line.legend(), highest(line.expression(), "$__rate_interval"));
+        return line.withExpression(highest(line.expression(), "$__rate_interval"));
     }
 
     /** Draws these lines for the chosen pods. */
@@ -30,8 +30,8 @@ record WorstPods(Variable now, Variable peak) {
         String chosen = "{cluster=~\"$cluster\", namespace=~\"$%1$s|$%2$s\", pod=~\"$%1$s|$%2$s\"}"
                 .formatted(now.name(), peak.name());
         Graph.Line[] drawn = Stream.of(lines)
-                .map(line -> Graph.line(
-                        line.legend(), Rows.PODS.each(line.expression().strip().replace("{@}", chosen))))
+                .map(line -> line.withExpression(
+                        Rows.PODS.each(line.expression().strip().replace("{@}", chosen))))
                 .toArray(Graph.Line[]::new);
         String choice =
                 " It shows the three worst pods now, and the five with the highest peaks, one for each workload."

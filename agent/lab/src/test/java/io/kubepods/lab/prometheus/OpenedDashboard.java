@@ -97,7 +97,7 @@ final class OpenedDashboard {
     double height(String title, double value) throws IOException, InterruptedException {
         JsonNode axis = json.path("panels")
                 .valueStream()
-                .filter(panel -> panel.path("title").asString().equals(title))
+                .filter(panel -> panel.path("title").asString().startsWith(title))
                 .findFirst()
                 .orElseThrow()
                 .at("/fieldConfig/defaults/custom");
