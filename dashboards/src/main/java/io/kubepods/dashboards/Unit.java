@@ -13,6 +13,8 @@ enum Unit {
     SHARE("percentunit", 0.1),
     /** Its axis always reaches 100 %. */
     SHARE_OF_LIMIT("percentunit", 1),
+    /** It keeps its decimals, because 0.4 % of the time matters for an objective of 99 %. */
+    SHARE_OF_TIME("percentunit", 0.1),
     SECONDS("s", 0.01),
     /** Seconds on a logarithmic axis, because delays of 0.1 s and of 20 s appear together. */
     DELAY("s", 1),

@@ -5,6 +5,7 @@ import io.kubepods.dashboards.Dashboard;
 import io.kubepods.lab.Lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,14 +21,10 @@ class PrometheusTopWorkloadsLiveTest {
             tests:
               - interval: 5m
                 input_series:
-                  - {series: 'kubepods_node_info{instance="a"}', values: 1x300}
-                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 1x300}
                   - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="worker-0", workload="worker", container="c"}', values: 0+300x300}
                   - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="worker-0", workload="worker", container="proxy"}', values: 0+150x300}
                   - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="api-old", workload="api", container="c"}', values: 0+30x155 stale}
                   - {series: 'kubepods_container_cpu_delayed_seconds_total{instance="a", namespace="shop", pod="api-new", workload="api", container="c"}', values: _x156 0x144}
-                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-old", workload="api", container="c"}', values: 0.5x155 stale}
-                  - {series: 'kubepods_container_cpu_throttle_ratio{instance="a", namespace="shop", pod="api-new", workload="api", container="c"}', values: _x156 0x144}
                   - {series: 'kubepods_ooms_total{%1$s, workload="api"}', values: _x49 0 1x9 4x95 stale}
                   - {series: 'kubepods_ooms_total{%2$s, workload="api"}', values: _x199 0 1x100}
                   - {series: 'kubepods_ooms_total{%3$s, workload="db"}', values: _x19 0 1 2 3x30 stale _x45 0 1 2 3x198}
@@ -40,25 +37,11 @@ class PrometheusTopWorkloadsLiveTest {
     @Test
     void theRankingIncludesDeletedPodsAndThoseAlwaysAtTheirLimit() throws Exception {
         StringBuilder test = new StringBuilder(WEEK);
-        String throttled = "round(100 * (" + panel("Workloads with the most throttling") + "))";
-        test.append(expect(throttled, sample("worker", 100) + ", " + sample("api", 25)));
-        String delayedHours = "round((" + inManual("increase(kubepods_container_cpu_delayed") + ") / 3600)";
-        test.append(expect(delayedHours, sample("worker", 24) + ", " + sample("api", 1)));
+        for (String delayed : List.of(
+                panel("Workloads that were delayed the longest"), inManual("increase(kubepods_container_cpu_delayed"))) {
+            test.append(expect("round((" + delayed + ") / 3600)", sample("worker", 24) + ", " + sample("api", 1)));
+        }
         test.append(expect(inManual("ooms_total"), sample("api", 5) + ", " + sample("db", 6)));
-        Path file = Files.writeString(directory.resolve("test.yaml"), test);
-        Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
-    }
-
-    @Test
-    void theFirstDayIsNotDilutedByTheRestOfTheWeek() throws Exception {
-        String test = """
-                tests:
-                  - interval: 5m
-                    input_series:
-                      - {series: 'kubepods_node_info{instance="a"}', values: _x288 1x12}
-                      - {series: 'kubepods_container_cpu_throttle_ratio{namespace="shop", workload="worker"}', values: _x288 1x12}
-                    promql_expr_test:
-                """ + expect(panel("Workloads with the most throttling"), sample("worker", 1));
         Path file = Files.writeString(directory.resolve("test.yaml"), test);
         Lab.check(new ProcessBuilder("promtool", "test", "rules", file.toString()));
     }
