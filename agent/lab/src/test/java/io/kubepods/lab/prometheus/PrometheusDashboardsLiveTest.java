@@ -44,6 +44,12 @@ class PrometheusDashboardsLiveTest {
             "kubepods-agent/Open alerts about agents/", "the agent has no fault, unless the machine is busy",
             "kubepods-agent/Errors with the API server/", "the demo has no API server",
             "kubepods-agent/Errors on the node/", "nothing fails",
+            "kubepods-pod/Working set/whole pod",
+                    "no pod of the demo shares a memory limit. PrometheusPodLevelLiveTest has one",
+            "kubepods-pod/Working set/pod ", "the same",
+            "kubepods-pod/CPU/pod request", "no pod of the demo has only a request of its own",
+            "kubepods-pod/Memory by type/{{container}} shmem",
+                    "the demo has no shared memory. PrometheusOnCallLiveTest has some",
             "kubepods-requests/Kernel files that do not match the spec/", "all files match");
 
     private static final Pattern LEGEND_LABEL = Pattern.compile("\\{\\{(\\w+)}}");

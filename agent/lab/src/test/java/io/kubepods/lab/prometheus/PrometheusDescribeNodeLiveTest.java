@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -138,7 +137,11 @@ class PrometheusDescribeNodeLiveTest {
             }
             described = api.kubectl("", "describe", "node", "node-1");
             uids.forEach((pod, uid) -> writeCgroup(node, pod, PlainNode.podPath(uid)));
-            readAgent(node, api);
+            try (RunningJar agent = startAgent(node, api)) {
+                Wait.until("the node and its pods", () -> knowsAll(Exposition.parse(agent.get("/metrics"))));
+                scrape = Exposition.parse(agent.get("/metrics"));
+                report = JsonMapper.shared().readTree(agent.get("/api/v1/node"));
+            }
         }
         prometheus = new RunningPrometheus(directory, "{}", RemoteWrite.FLAG);
         prometheus.await("1", "vector(1)");
@@ -160,22 +163,19 @@ class PrometheusDescribeNodeLiveTest {
         node.write(cgroup, "memory.stat", "inactive_file 0\n");
     }
 
-    private static void readAgent(PlainNode node, RunningApiServer api) throws Exception {
-        try (RunningJar agent = RunningJar.start(
+    private static RunningJar startAgent(PlainNode node, RunningApiServer api) throws Exception {
+        return RunningJar.start(
                 "--path.cgroupfs=" + node.cgroupfs,
                 "--path.procfs=" + node.procfs,
                 "--path.kmsg=" + node.kmsg,
                 "--kube.config=" + api.kubeconfig,
                 "--kube.node-name=node-1",
-                "--metrics.profile=lean")) {
-            Wait.until("the node and its pods", () -> {
-                scrape = Exposition.parse(agent.get("/metrics"));
-                return Exposition.of(scrape, "kubepods_pod_info").size() == PODS.size()
-                        && !Exposition.of(scrape, "kubepods_node_cpu_capacity_cores")
-                                .isEmpty();
-            });
-            report = JsonMapper.shared().readTree(agent.get("/api/v1/node"));
-        }
+                "--metrics.profile=lean");
+    }
+
+    private static boolean knowsAll(List<Sample> samples) {
+        return Exposition.of(samples, "kubepods_pod_info").size() == PODS.size()
+                && !Exposition.of(samples, "kubepods_node_cpu_capacity_cores").isEmpty();
     }
 
     @AfterAll
@@ -313,7 +313,7 @@ class PrometheusDescribeNodeLiveTest {
 
     private static MatchResult find(String pattern) {
         return Pattern.compile(pattern)
-                .matcher(Objects.requireNonNull(described))
+                .matcher(described)
                 .results()
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(pattern + " is not in\n" + described));

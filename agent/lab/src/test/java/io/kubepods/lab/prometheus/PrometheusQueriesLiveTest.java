@@ -24,6 +24,8 @@ class PrometheusQueriesLiveTest {
                 .flatMap(page -> ManualQueries.inBlocks(Repository.path(page)))
                 .filter(query -> profile.equals("full") || !query.startsWith("# cAdvisor"))
                 .filter(query -> !profile.equals("essential") || !query.startsWith("# needs the profile lean"))
+                // In essential, it needs a memory limit in spec.resources. PrometheusPodLevelLiveTest has one.
+                .filter(query -> !profile.equals("essential") || !query.startsWith("# whole pods"))
                 .filter(query -> !query.startsWith("# needs the label team")
                         && !query.endsWith("[1h])) > 0")) // PrometheusFirstKillLiveTest has both
                 .toList();

@@ -38,7 +38,8 @@ class PrometheusTopWorkloadsLiveTest {
     void theRankingIncludesDeletedPodsAndThoseAlwaysAtTheirLimit() throws Exception {
         StringBuilder test = new StringBuilder(WEEK);
         for (String delayed : List.of(
-                panel("Workloads that were delayed the longest"), inManual("increase(kubepods_container_cpu_delayed"))) {
+                panel("Workloads that were delayed the longest"),
+                inManual("increase(kubepods_container_cpu_delayed"))) {
             test.append(expect("round((" + delayed + ") / 3600)", sample("worker", 24) + ", " + sample("api", 1)));
         }
         test.append(expect(inManual("ooms_total"), sample("api", 5) + ", " + sample("db", 6)));

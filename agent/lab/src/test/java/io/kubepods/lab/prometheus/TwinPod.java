@@ -111,9 +111,9 @@ final class TwinPod {
     }
 
     private void writeFiles(Part part, Part limits) {
-        long used = 94 * part.size << 20;
+        long used = (94 * part.size) << 20;
         node.write(part.cgroup, "cpu.max", 10_000 * limits.size + " 100000\n");
-        node.write(part.cgroup, "memory.max", (100 * limits.size << 20) + "\n");
+        node.write(part.cgroup, "memory.max", ((100 * limits.size) << 20) + "\n");
         node.write(part.cgroup, "memory.current", used + "\n");
         node.write(part.cgroup, "memory.peak", used + "\n");
         node.write(part.cgroup, "memory.stat", "anon " + used + "\nfile 0\nshmem 0\nactive_file 0\ninactive_file 0\n");
