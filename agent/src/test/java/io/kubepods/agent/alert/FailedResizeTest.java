@@ -118,7 +118,7 @@ class FailedResizeTest extends AlertScenario {
                 killAtPodLimit();
             }
             String fix = reachesKernel
-                    ? " %dMi limits.memory %s".formatted(mebibytes, QuantityText.bytes(2L * mebibytes << 20))
+                    ? " %dMi limits.memory %s".formatted(mebibytes, QuantityText.bytes((2L * mebibytes) << 20))
                     : "";
             assertEquals(List.of("oom_loop" + fix), alerts());
         }

@@ -18,12 +18,12 @@ public enum OomCause {
     NODE,
     UNKNOWN;
 
-    /** Returns the value of the {@code cause} label. */
     /** True for the limit of the container or of its pod. */
     public boolean isLimitInSpec() {
         return this == CONTAINER_LIMIT || this == POD_LIMIT;
     }
 
+    /** Returns the value of the {@code cause} label. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

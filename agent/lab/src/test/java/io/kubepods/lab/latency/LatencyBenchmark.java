@@ -87,7 +87,8 @@ class LatencyBenchmark {
         List<Judgement> judged = new ArrayList<>();
         for (String server : WITH_ONE_THREAD) {
             for (int load : LOADS_IN_PERCENT) {
-                Run.Setup setup = new Run.Setup(server, Run.Setup.SHARE_OF_CORE + load, 100 * SEED + judged.size(), CPUS, "both", 100_000);
+                Run.Setup setup = new Run.Setup(
+                        server, Run.Setup.SHARE_OF_CORE + load, 100 * SEED + judged.size(), CPUS, "both", 100_000);
                 Run run = withLimit(setup, 1_000);
                 Judgement agent = Judgement.of(run, TICK, directory);
                 judged.add(agent);

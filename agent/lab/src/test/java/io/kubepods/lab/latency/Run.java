@@ -1,6 +1,5 @@
 package io.kubepods.lab.latency;
 
-import java.util.function.IntFunction;
 import io.kubepods.measure.Thresholds;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import tools.jackson.databind.JsonNode;
@@ -68,7 +68,11 @@ record Run(Setup setup, long quotaMicros, double delay, double delayedShare, Jso
                 // A single thread is no faster without a limit, so each request is compared with its own CPU time.
                 double[] delays = setup.isShareOfCore()
                         ? delaysBeyondWork(line)
-                        : delays(line, i -> Objects.requireNonNull(unlimited.get(setup)).get(i).get(1));
+                        : delays(
+                                line,
+                                i -> Objects.requireNonNull(unlimited.get(setup))
+                                        .get(i)
+                                        .get(1));
                 runs.add(new Run(
                         setup, quota, Arrays.stream(delays).max().orElseThrow(), delayedShare(line, delays), line));
             }

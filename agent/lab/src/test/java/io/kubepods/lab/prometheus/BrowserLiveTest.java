@@ -262,7 +262,10 @@ class BrowserLiveTest {
             browser.show(390, 800, false);
             browser.open(url + "/");
             assertEquals("true", browser.evaluate("document.querySelector('[value=cpu]').checkVisibility()"));
-            assertEquals("32", browser.evaluate("Math.min(...[...document.querySelectorAll('button')].map(each => each.offsetHeight))"));
+            assertEquals(
+                    "32",
+                    browser.evaluate(
+                            "Math.min(...[...document.querySelectorAll('button')].map(each => each.offsetHeight))"));
             browser.clickWithMouse("[value=cpu]");
             browser.until("location.search.includes('sort=cpu')");
         });
