@@ -142,7 +142,7 @@ final class DemoContainer {
                 scope.addCpu((host.isPeak() ? 300_000 : 220_000) + host.random.nextInt(20_000));
                 double untilFull = DemoPodSpec.SHORTAGE - (double) periods / PERIODS_PER_SECOND;
                 double filled = untilFull < -20 ? 0 : Math.clamp(1 - untilFull / 180, 0, 1);
-                scope.holdAnon((spec.anonMi() + 4_600 * filled) * MEBI);
+                scope.holdAnon((spec.anonMi() + 4_520 * filled) * MEBI);
             }
             case STARVED -> {
                 want(0.1);
