@@ -1,5 +1,7 @@
 package io.kubepods.agent.view;
 
+import java.util.regex.MatchResult;
+import io.kubepods.diagnosis.FixWords;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -76,7 +78,9 @@ class DemoTourTest {
         Problem problem =
                 PodSearch.explain(Diagnosed.of(demo), "quotes").problems().getFirst();
         assertEquals("uses all of its CPU limit of 1", problem.title());
-        assertTrue(problem.fix().startsWith("Add replicas"), problem.fix());
+        assertEquals(FixWords.SPREAD_WORK + " " + FixWords.NEEDS_THREADS + " This node cannot spare more CPU.", problem.fix());
+        String text = ExplainText.wide(PodSearch.explain(Diagnosed.of(demo), "quotes"), 200);
+        assertTrue(text.contains("as now; more helps only if the program can run more threads"), text);
     }
 
     @Test
@@ -209,6 +213,14 @@ class DemoTourTest {
         assertEquals(0.25, of("exports", "kubepods_container_memory_working_set_bytes") / limit, 0.01);
         assertEquals(0.88, of("exports", "kubepods_container_memory_unreclaimable_max_ratio"), 0.01);
         assertEquals(List.of(), PodSearch.explain(Diagnosed.of(demo), "exports").problems());
+    }
+
+    @Test
+    void theAdviceForExportsKeepsItsRequestAndNamesOnePeak() {
+        String text = ExplainText.wide(PodSearch.explain(Diagnosed.of(demo), "exports"), 200);
+
+        assertTrue(text.contains("memory: 128Mi"), text);
+        assertEquals(1, Pattern.compile("peak took up to \\w+").matcher(text).results().map(MatchResult::group).distinct().count(), text);
     }
 
     @Test
