@@ -90,6 +90,7 @@ class SaturatedServerTest {
                         "Add replicas, or give it less work. If the program can run more threads or workers, you can instead raise limits.cpu from %d to %d."
                                 .formatted(cores, nextLimit)),
                 text);
+        assertTrue(text.contains("more helps only if the program can run more threads or workers"), text);
         assertFalse(text.contains("throttling hides") || text.contains("Raise limits.cpu"), text);
     }
 

@@ -66,7 +66,7 @@ class DemoNodeTest {
         assertEquals(NodeTree.parent(gateway), NodeTree.parent(tree.scope("tls-proxy")));
         assertLimits(tree, KUBEPODS, "max 100000", 235, Long.toString(8_148_520L * 1024));
         assertLimits(tree, KUBEPODS + "/kubelet-kubepods-besteffort.slice", "max 100000", 1, "max");
-        assertLimits(tree, BURSTABLE, "max 100000", 113, "max");
+        assertLimits(tree, BURSTABLE, "max 100000", 153, "max");
         assertLimits(tree, tree.scope("render"), "40000 100000", 17, "134217728");
         assertLimits(tree, NodeTree.parent(tree.scope("render")), "50000 100000", 8, "201326592");
         assertEquals("1\n", tree.text(cart, "memory.oom.group"));

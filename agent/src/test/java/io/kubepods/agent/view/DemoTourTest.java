@@ -1,9 +1,8 @@
 package io.kubepods.agent.view;
 
-import java.util.regex.MatchResult;
-import io.kubepods.diagnosis.FixWords;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
@@ -16,6 +15,7 @@ import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.PlacesOfValue;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.agent.support.StartedDemo;
+import io.kubepods.diagnosis.FixWords;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.report.ContainerOrder;
 import io.kubepods.report.ContainerReport;
@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -78,9 +79,11 @@ class DemoTourTest {
         Problem problem =
                 PodSearch.explain(Diagnosed.of(demo), "quotes").problems().getFirst();
         assertEquals("uses all of its CPU limit of 1", problem.title());
-        assertEquals(FixWords.SPREAD_WORK + " " + FixWords.NEEDS_THREADS + " This node cannot spare more CPU.", problem.fix());
+        assertEquals(
+                FixWords.SPREAD_WORK + " " + FixWords.NEEDS_THREADS + " This node cannot spare more CPU.",
+                problem.fix());
         String text = ExplainText.wide(PodSearch.explain(Diagnosed.of(demo), "quotes"), 200);
-        assertTrue(text.contains("as now; more helps only if the program can run more threads"), text);
+        assertFalse(text.contains("it needs more"), text);
     }
 
     @Test
@@ -220,7 +223,15 @@ class DemoTourTest {
         String text = ExplainText.wide(PodSearch.explain(Diagnosed.of(demo), "exports"), 200);
 
         assertTrue(text.contains("memory: 128Mi"), text);
-        assertEquals(1, Pattern.compile("peak took up to \\w+").matcher(text).results().map(MatchResult::group).distinct().count(), text);
+        assertEquals(
+                1,
+                Pattern.compile("peak took up to \\w+")
+                        .matcher(text)
+                        .results()
+                        .map(MatchResult::group)
+                        .distinct()
+                        .count(),
+                text);
     }
 
     @Test
