@@ -160,9 +160,9 @@ class PagesAgreeTest {
         assertTrue(page("exports").contains("highest 88 %"), page("exports"));
     }
 
-    /** The container has restarted three times in the last ten minutes, and was always at its limit. */
+    /** The container has restarted three times in the last ten minutes, and was always at its limit. Its second pause covers no whole step. */
     @Test
-    void theSmallGraphCoversEachInstanceWithAGapAtItsRestart() throws Exception {
+    void theSmallGraphCoversEachInstanceWithGapsWhileNoneRan() throws Exception {
         String graph = find("<svg class=\"spark\".*?</svg>", page("pricing"))
                 .findFirst()
                 .orElseThrow()
@@ -170,6 +170,6 @@ class PagesAgreeTest {
         List<Integer> starts = find("M(\\d+) ", graph)
                 .map(each -> Integer.parseInt(each.group(1)))
                 .toList();
-        assertEquals(List.of(0, 14, 28, 42), starts.stream().distinct().toList(), graph);
+        assertEquals(List.of(0, 13, 41), starts.stream().distinct().toList(), graph);
     }
 }
