@@ -18,7 +18,7 @@
                 </th>
               @endif
               @template.Cell("Field", row.get().field())
-              @template.Cell("Now", row.get().now())
+              @template.Cell("Now", row.get().current())
               @template.Cell("Recommended", row.get().recommended())
               @template.Cell("Why", row.get().why())
             </tr>

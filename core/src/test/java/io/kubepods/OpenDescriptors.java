@@ -33,7 +33,7 @@ public final class OpenDescriptors {
     private static boolean leadsTo(Path link, Path directory) {
         try {
             return Files.readSymbolicLink(link).startsWith(directory);
-        } catch (NoSuchFileException closedMeanwhile) {
+        } catch (NoSuchFileException _) {
             return false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -79,7 +79,7 @@ public final class Agent implements AutoCloseable {
         Map<String, Route> routes = new HashMap<>(
                 new Routes(sources.diagnostics, config.nodeName(), Version.NUMBER, metricsPath, examples).byPath());
         if (config.web().privateReports()) {
-            routes.replaceAll((path, report) -> Route.loopbackOnly(report));
+            routes.replaceAll((_, report) -> Route.loopbackOnly(report));
         }
         routes.put(metricsPath, route(scrape -> {
             nodeMetrics.collect(scrape);
@@ -88,8 +88,8 @@ public final class Agent implements AutoCloseable {
         routes.put(
                 Config.Web.CADVISOR_PATH,
                 route(new CadvisorMetrics(sources.sampler, InstantSource.system(), settings)));
-        routes.put(Config.Web.LIVENESS_PATH, Route.probe(request -> probes.healthz()));
-        routes.put(Config.Web.READINESS_PATH, Route.probe(request -> probes.readyz()));
+        routes.put(Config.Web.LIVENESS_PATH, Route.probe(_ -> probes.healthz()));
+        routes.put(Config.Web.READINESS_PATH, Route.probe(_ -> probes.readyz()));
         return routes;
     }
 

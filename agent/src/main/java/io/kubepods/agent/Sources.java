@@ -116,7 +116,7 @@ public sealed class Sources implements LocalNode permits DemoSources {
         try {
             watcher.awaitSync(
                     Collections.min(List.of(MAX_WAIT_FOR_SPECS, Duration.ofNanos(syncUntil - clock.getAsLong()))));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -127,7 +127,7 @@ public sealed class Sources implements LocalNode permits DemoSources {
             String features = Files.readString(Path.of("/sys/kernel/mm/lru_gen/enabled"));
             return (Integer.decode(features.strip()) & 1) != 0
                     && Files.getFileStore(cgroupfs).type().equals("cgroup2");
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException | NumberFormatException _) {
             return false; // the kernel was built without it
         }
     }

@@ -24,30 +24,30 @@ final class StatusFamilies {
 
     static List<Family<Status>> of(Sources sources, TickLoop loop, WebSecurity security, MetricSettings metrics) {
         Families<Status> all = new Families<>();
-        all.add("kubepods_agent_tick_lag_seconds", status -> loop.lagSeconds())
+        all.add("kubepods_agent_tick_lag_seconds", _ -> loop.lagSeconds())
                 .help("Delay between the planned and the actual start of the last tick.");
-        all.add("kubepods_agent_tick_failures_total", status -> loop.failures())
+        all.add("kubepods_agent_tick_failures_total", _ -> loop.failures())
                 .help("Ticks that failed because of a bug in the agent.");
         all.add(
                         "kubepods_agent_diagnosis_failures_total",
-                        status -> sources.diagnostics.failures().count())
+                        _ -> sources.diagnostics.failures().count())
                 .help("Checks and other stages of the diagnosis that failed because of a bug in the agent.");
-        all.add("kubepods_agent_ticks_skipped_total", status -> loop.skipped())
+        all.add("kubepods_agent_ticks_skipped_total", _ -> loop.skipped())
                 .help("Ticks skipped because earlier ones took too long.");
         all.add(
                         "kubepods_agent_alerts_disabled",
-                        status -> metrics.disabled().contains(MetricGroup.PROBLEMS) ? 1 : Double.NaN)
+                        _ -> metrics.disabled().contains(MetricGroup.PROBLEMS) ? 1 : Double.NaN)
                 .help("1 if --metrics.disable has removed kubepods_alert. No series otherwise.");
         PodsFile pods = sources.pods;
         if (pods != null) {
-            all.add("kubepods_agent_pods_file_errors_total", status -> pods.errors())
+            all.add("kubepods_agent_pods_file_errors_total", _ -> pods.errors())
                     .help("Changes of the pods file that could not be read. The agent keeps the pods from before.");
         }
         PodWatcher watcher = sources.watcher;
         if (watcher != null) {
-            all.add("kubepods_agent_pod_watch_up", status -> watcher.isUp() ? 1 : 0)
+            all.add("kubepods_agent_pod_watch_up", _ -> watcher.isUp() ? 1 : 0)
                     .help("1 while the watch on the API server is connected.");
-            all.add("kubepods_agent_pod_watch_last_event_timestamp_seconds", status -> {
+            all.add("kubepods_agent_pod_watch_last_event_timestamp_seconds", _ -> {
                         long millis = watcher.lastEventMillis();
                         return millis == 0 ? Double.NaN : millis / 1e3;
                     })
@@ -56,37 +56,37 @@ final class StatusFamilies {
             all.add("kubepods_agent_pod_watch_errors_total", "reason")
                     .help("Problems with the API server. The agent keeps the known names and tries again.");
             for (Reason reason : Reason.values()) {
-                all.with(reason.label(), status -> watcher.errors(reason));
+                all.with(reason.label(), _ -> watcher.errors(reason));
             }
         }
         StateFile state = sources.state;
         if (state != null) {
-            all.add("kubepods_agent_state_file_errors_total", status -> state.errors())
+            all.add("kubepods_agent_state_file_errors_total", _ -> state.errors())
                     .help("Failed writes of the state file, and ticks in which a write hung. The agent keeps trying.");
-            all.add("kubepods_agent_state_lost", status -> state.isLost() ? 1 : Double.NaN)
+            all.add("kubepods_agent_state_lost", _ -> state.isLost() ? 1 : Double.NaN)
                     .help(
                             "1 if the state file was damaged when the agent started, so that counts or open alerts are lost. No series otherwise.");
         }
         PodEvents events = sources.events;
         if (events != null) {
-            all.add("kubepods_agent_events_failed_total", status -> events.failed())
+            all.add("kubepods_agent_events_failed_total", _ -> events.failed())
                     .help("Events on pods that the API server did not accept.");
         }
         dropped(all, sources.diagnostics, events);
         if (watcher != null) {
-            all.with("ended_pods", status -> watcher.dropped());
+            all.with("ended_pods", _ -> watcher.dropped());
         }
-        all.add("kubepods_agent_kmsg_up", status -> sources.lifecycle.readsKernelLog() ? 1 : 0)
+        all.add("kubepods_agent_kmsg_up", _ -> sources.lifecycle.readsKernelLog() ? 1 : 0)
                 .help("1 while the kernel log is readable. It names the victims of OOM kills and the limit that was"
                         + " hit.");
         all.amount("kubepods_agent_kmsg_records_lost_total", Status::lostLogRecords)
                 .help("Kernel log records that were overwritten before the agent read them.");
-        all.add("kubepods_agent_web_config_errors_total", status -> security.configErrors())
+        all.add("kubepods_agent_web_config_errors_total", _ -> security.configErrors())
                 .help("Changes of the web config file, or of files it names, that were rejected. The previous"
                         + " configuration stays active.");
-        all.add("kubepods_agent_web_config_rejected", status -> security.isConfigRejected() ? 1 : 0)
+        all.add("kubepods_agent_web_config_rejected", _ -> security.isConfigRejected() ? 1 : 0)
                 .help("1 while the latest version of the web config file, or of a file it names, is rejected.");
-        all.add("kubepods_agent_web_auth_failures_total", status -> security.authFailures())
+        all.add("kubepods_agent_web_auth_failures_total", _ -> security.authFailures())
                 .help("Failed requests to the API server to authorize a client.");
         return all.toList();
     }
@@ -97,20 +97,20 @@ final class StatusFamilies {
                 .help("Entries dropped from a full list. The namespace with the most entries loses one first.");
         all.with(
                 "ooms",
-                status -> sampler.terminations(ends -> ends.log().gapsOfKills().dropped()));
-        all.with("oom_series", status -> sampler.scrapedOoms(ScrapedOoms::dropped));
+                _ -> sampler.terminations(ends -> ends.log().gapsOfKills().dropped()));
+        all.with("oom_series", _ -> sampler.scrapedOoms(ScrapedOoms::dropped));
         all.with(
                 "terminations",
-                status -> sampler.terminations(ends -> ends.log().gaps().dropped()));
+                _ -> sampler.terminations(ends -> ends.log().gaps().dropped()));
         all.with(
                 "termination_series",
-                status -> sampler.terminations(ends -> ends.log().droppedCounts()));
-        all.with("termination_log_lines", status -> sampler.terminations(Terminations::droppedUnreported));
-        all.with("ended_needs", status -> diagnostics.advisor().droppedInstances());
-        all.with("problem_series", status -> diagnostics.droppedProblems());
-        all.with("alert_series", status -> diagnostics.droppedAlerts());
+                _ -> sampler.terminations(ends -> ends.log().droppedCounts()));
+        all.with("termination_log_lines", _ -> sampler.terminations(Terminations::droppedUnreported));
+        all.with("ended_needs", _ -> diagnostics.advisor().droppedInstances());
+        all.with("problem_series", _ -> diagnostics.droppedProblems());
+        all.with("alert_series", _ -> diagnostics.droppedAlerts());
         if (events != null) {
-            all.with("events", status -> events.dropped());
+            all.with("events", _ -> events.dropped());
         }
     }
 }

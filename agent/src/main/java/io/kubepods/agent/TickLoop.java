@@ -119,7 +119,7 @@ final class TickLoop implements AutoCloseable {
         LockSupport.unpark(thread);
         try {
             thread.join(CLOSE_MILLIS); // limited, because a read may hang in the kernel
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -240,7 +240,7 @@ class FormatTest {
         try {
             ProtobufExposition.parse(body);
             return false;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return true;
         }
     }

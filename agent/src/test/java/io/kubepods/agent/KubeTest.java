@@ -64,7 +64,7 @@ class KubeTest {
     }
 
     private static double value(List<Sample> samples, String name) {
-        return Exposition.of(samples, name).get(0).value();
+        return Exposition.of(samples, name).getFirst().value();
     }
 
     /** The containers with a CPU usage, which every container has. */
@@ -115,7 +115,7 @@ class KubeTest {
             Wait.until("the name", () -> containers(agent).equals(Set.of("shop/api-1/api")));
             node.oomKills(uid(1), id(1), 1);
             Wait.until("an event", () -> server.created().size() == 1);
-            String event = server.created().get(0);
+            String event = server.created().getFirst();
             assertTrue(
                     event.contains("POST /api/v1/namespaces/shop/events")
                             && event.contains("\"uid\":\"" + uid(1) + "\"")

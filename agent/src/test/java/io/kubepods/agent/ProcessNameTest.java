@@ -54,7 +54,7 @@ class ProcessNameTest {
             node.oomKills(uid(1), id(1), 1);
             Wait.until("an event", () -> server.created().size() == 1);
 
-            assertHas("killed the process a???z (pid 7)", server.created().get(0));
+            assertHas("killed the process a???z (pid 7)", server.created().getFirst());
             Wait.until("the page", () -> body(agent, "/pod?name=shop/api").contains("pid 7"));
             assertHas("killed the process a???z (pid 7)", body(agent, "/pod?name=shop/api"));
             assertHas("\"a\\u001B\\r" + (char) 0x202e + "z\"", body(agent, "/api/v1/oom"));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param errors a sentence for each annotation that is ignored
  */
 public record Thresholds(Duration delay, double memory, boolean isOwnDelay, List<String> errors) {
-    /** The delay is between that of a single period, which most limits cause now and then, and that of two. */
+    /** 150 ms ignores one throttled period, which most limits cause now and then, but not two in a row. */
     public static final Thresholds DEFAULT = new Thresholds(Duration.ofMillis(150), 0.95);
 
     /** A container that is throttled for longer counts as always at its limit. */
@@ -41,7 +41,7 @@ public record Thresholds(Duration delay, double memory, boolean isOwnDelay, List
         this(delay, memory, false, List.of());
     }
 
-    /** The share of a memory limit from which the memory without cache is a warning. */
+    /** Memory without page cache gets a warning from this share of the limit on. */
     public double memoryWarning() {
         return memory - MEMORY_MARGIN;
     }

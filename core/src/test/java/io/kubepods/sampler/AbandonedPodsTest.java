@@ -49,7 +49,7 @@ class AbandonedPodsTest extends NodeScenario {
         assertEquals(10, node.shown().size());
         assertEquals(10, node.count(model -> model.shownPods().size()));
         assertEquals(0, node.sampler.status().containersLeftOut());
-        node.count(model -> 0);
+        node.count(_ -> 0);
         assertEquals(10, node.shown().size());
     }
 
@@ -110,10 +110,10 @@ class AbandonedPodsTest extends NodeScenario {
         node.restart(4);
         oom.tick();
         for (int i = 1; i <= 10; i++) {
-            String container = oom.container(1, i, "max", "20971520");
+            String container = oom.container(1, i);
             node.onlyContainer(uid(1), "shop-0", PlainNode.id(i), "api");
             oom.settle();
-            oom.ownLimit(container, 1);
+            oom.killAtOwnLimit(container);
             node.write(container, "cgroup.events", EMPTY);
             oom.settle();
         }
@@ -155,12 +155,12 @@ class AbandonedPodsTest extends NodeScenario {
     /** Its kills are in the counters of its slice already. */
     @Test
     void oomsAreCountedOnceIfAPodReturns() {
-        oom.container(1, 1, "max", "20971520");
+        oom.container(1, 1);
         oom.tick();
         oom.killAndSettle(containerPath(1, 1));
         assertEquals("2 container_limit=1", oom.shown("kubepods"));
         node.write(podPath(1), "cgroup.events", EMPTY);
-        node.sample(model -> 0);
+        node.sample(_ -> 0);
         oom.ticks(2 * SEARCH);
         assertEquals(0, node.count(model -> model.pods().size()));
         node.write(podPath(1), "cgroup.events", POPULATED);

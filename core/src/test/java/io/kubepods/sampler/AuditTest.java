@@ -106,7 +106,7 @@ class AuditTest extends NodeScenario {
     }
 
     private Verdict verdict(EnforcedFile file) {
-        return node.sample(model -> model.shownContainers().get(0).audit().verdict(file));
+        return node.sample(model -> model.shownContainers().getFirst().audit().verdict(file));
     }
 
     private String conversion() {

@@ -14,8 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** Containers that are ignored for lack of heap. They are included in their pods' values, and no OOM is lost or counted twice. */
 class ContainersLeftOutTest extends NodeScenario {
-    private static final String MEBI_20 = "20971520";
-
     /** The heap has room for a pod and one container. A second container is created later. */
     @BeforeEach
     void makeNode() {
@@ -27,7 +25,7 @@ class ContainersLeftOutTest extends NodeScenario {
     }
 
     private void container(int number) {
-        node.init(oom.container(1, number, "max", MEBI_20), 300 + number, "java");
+        node.init(oom.container(1, number), 300 + number, "java");
         node.name(uid(1), "shop-0", Map.of(PlainNode.id(1), "api", PlainNode.id(2), "log", PlainNode.id(3), "mesh"));
     }
 
@@ -49,7 +47,7 @@ class ContainersLeftOutTest extends NodeScenario {
     /** It may take ten ticks to find the ignored container again. */
     @Test
     void readsTheContainerWhenAnotherPodIsDeleted() {
-        oom.container(2, 9, "max", MEBI_20);
+        oom.container(2, 9);
         oom.tick();
         assertEquals(2, leftOut());
         oom.remove(podPath(1));
@@ -86,7 +84,7 @@ class ContainersLeftOutTest extends NodeScenario {
         container(3);
         oom.tick();
         oom.killAndSettle(containerPath(1, 3));
-        oom.ownLimit(containerPath(1, 2), 4);
+        oom.killAtOwnLimit(containerPath(1, 2), /* processes= */ 4);
         oom.restartAndSettle();
         assertEquals("7 container_limit=2", oom.shown("kubepods"));
         long kills = 0;
@@ -100,7 +98,7 @@ class ContainersLeftOutTest extends NodeScenario {
     @Test
     void containerReadWhenAnotherIsKilled() {
         oom.killAndSettle(containerPath(1, 2));
-        oom.ownLimit(containerPath(1, 1), 2);
+        oom.killAtOwnLimit(containerPath(1, 1), /* processes= */ 2);
         oom.remove(containerPath(1, 1));
         oom.settle();
         assertEquals("5 container_limit=2", oom.shown("kubepods"));

@@ -24,10 +24,10 @@ class FailuresTest extends NodeScenario {
     @Test
     void aKillCountsIfTheHeapInItsSpecCannotBeComputed() {
         oom.ticks(2);
-        oom.container(1, 1, "max", "20971520");
+        oom.container(1, 1);
         node.spec(uid(1), "shop-0", specWithBrokenOptions(), Map.of(id(1), "api"));
         oom.ticks(2);
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.killAtOwnLimit(containerPath(1, 1));
         oom.ticks(60);
 
         assertEquals(1, node.sampler.ooms().size());

@@ -49,7 +49,7 @@ class KnownFilesTest extends NodeScenario {
     private long valueAfterScrape(ToLongFunction<CgroupSample> value) {
         node.reads.clear();
         return node.sample(model ->
-                value.applyAsLong(model.shownContainers().get(0).cgroup().sample()));
+                value.applyAsLong(model.shownContainers().getFirst().cgroup().sample()));
     }
 
     private boolean wasRead(String level, String file) {

@@ -131,7 +131,7 @@ class NodeModelTest extends NodeScenario {
         node.sampler.tick();
         node.reads.clear();
         String name =
-                node.sampler.sample(model -> model.shownContainers().get(0).toString());
+                node.sampler.sample(model -> model.shownContainers().getFirst().toString());
         assertEquals("shop/cart-0/cart", name);
         assertEquals(List.of(), node.reads);
     }
@@ -164,9 +164,9 @@ class NodeModelTest extends NodeScenario {
     void readsOnlyTheFilesThatIdentifyASandbox() {
         String path = containerPath(1, 1);
         container(1, 1, "pause");
-        node.sample(model -> 0);
+        node.sample(_ -> 0);
         node.reads.clear();
-        node.sample(model -> 0);
+        node.sample(_ -> 0);
         assertEquals(
                 List.of("cgroup.events", "cpu.stat", "memory.events", "memory.stat", "pids.current"),
                 node.reads.stream()
@@ -179,7 +179,7 @@ class NodeModelTest extends NodeScenario {
         node.write(path, "memory.current", "4096\n");
         long bytes = node.sampler.sample(
                 SampledNode.CADVISOR,
-                model -> model.shownSandboxes().get(0).cgroup().sample().single(CgroupFile.MEMORY_CURRENT));
+                model -> model.shownSandboxes().getFirst().cgroup().sample().single(CgroupFile.MEMORY_CURRENT));
         assertEquals(4096, bytes);
     }
 
@@ -223,18 +223,18 @@ class NodeModelTest extends NodeScenario {
     @Test
     void readsTheRestOfAFormerSandbox() {
         container(1, 1, "pause");
-        node.sample(model -> 0);
-        node.sample(model -> 0);
+        node.sample(_ -> 0);
+        node.sample(_ -> 0);
         node.write(containerPath(1, 1), "memory.current", "4096\n");
         node.name(uid(1), "cart-0", Map.of(id(1), "pause"));
         node.sampler.tick(); // looks up the name
         long bytes = node.sampler.sample(
-                model -> model.shownContainers().get(0).cgroup().sample().single(CgroupFile.MEMORY_CURRENT));
+                model -> model.shownContainers().getFirst().cgroup().sample().single(CgroupFile.MEMORY_CURRENT));
         assertEquals(4096, bytes);
         node.write(containerPath(1, 1), "memory.current", "8192\n");
         node.name(uid(1), "cart-1", Map.of(id(1), "pause"));
         bytes = node.sample(
-                model -> model.shownContainers().get(0).cgroup().sample().single(CgroupFile.MEMORY_CURRENT));
+                model -> model.shownContainers().getFirst().cgroup().sample().single(CgroupFile.MEMORY_CURRENT));
         assertEquals(8192, bytes);
     }
 
@@ -491,7 +491,7 @@ class NodeModelTest extends NodeScenario {
     }
 
     private Set<String> containersWithOoms() {
-        return node.sample(model -> {
+        return node.sample(_ -> {
             Set<String> names = new HashSet<>();
             node.sampler
                     .oomTotals()
@@ -614,7 +614,7 @@ class NodeModelTest extends NodeScenario {
         node.write(podPath(1), "cgroup.events", "populated 1\nfrozen 0\n");
         node.write(podPath(1), "memory.current", "222\n");
         long usage = node.sample(
-                model -> Objects.requireNonNull(model.shownPods().get(0).cgroup())
+                model -> Objects.requireNonNull(model.shownPods().getFirst().cgroup())
                         .sample()
                         .single(CgroupFile.MEMORY_CURRENT));
         assertEquals(222, usage);

@@ -37,7 +37,7 @@ class NodeSamplerTest extends NodeScenario {
 
     private long usage() {
         return node.sampler.sample(
-                model -> model.containers().get(0).cgroup().sample().cpuStat(CpuStat.USAGE_USEC));
+                model -> model.containers().getFirst().cgroup().sample().cpuStat(CpuStat.USAGE_USEC));
     }
 
     /** memory.events is not read below a slice without new events. */
@@ -237,7 +237,7 @@ class NodeSamplerTest extends NodeScenario {
     @Test
     void detectsItsOwnCgroupNamespace(@TempDir Path other) throws IOException {
         new PlainNode(other).write("", "cgroup.events", "populated 1\n");
-        SampledNode namespaced = new SampledNode(other, sampler -> {});
+        SampledNode namespaced = new SampledNode(other, _ -> {});
         namespaced.tick();
         assertTrue(namespaced.sampler.status().hiddenByCgroupNamespace());
         namespaced.cgroup("kubelet/kubepods"); // as in a node of kind
@@ -249,7 +249,7 @@ class NodeSamplerTest extends NodeScenario {
     void sampleSkipsExpensiveFilesOfSlices() {
         node.write("kubepods.slice", "memory.current", "4096\n");
         long current = node.sample(model -> {
-            Cgroup slice = model.slices().get(0);
+            Cgroup slice = model.slices().getFirst();
             return slice.sample().single(CgroupFile.MEMORY_CURRENT);
         });
         assertEquals(4_096, current);
@@ -269,7 +269,7 @@ class NodeSamplerTest extends NodeScenario {
             for (ContainerState container : before) {
                 node.write(container.cgroup().path().substring(1), "memory.current", bytes + "\n");
             }
-            node.goesWhenRead = before.get(0).cgroup().path().substring(1);
+            node.goesWhenRead = before.getFirst().cgroup().path().substring(1);
             List<ContainerState> after = List.copyOf(node.sample(NodeModel::containers));
             assertEquals(before.subList(1, before.size()), after);
             for (ContainerState container : after) {

@@ -79,7 +79,7 @@ public final class SampledNode extends SimulatedNode implements PodSource {
     private void start(long room) {
         SamplerBuilder builder = samplerBuilder().room(new HeapCapacity(room));
         posix = builder.posix;
-        sampler = builder.files(real -> this::read)
+        sampler = builder.files(_ -> this::read)
                 .directories(real -> (which, each) -> isBlind ? -Errno.EMFILE : real.list(which, each))
                 .build(this);
         if (!Boolean.getBoolean("kubepods.unwatched")) {

@@ -27,7 +27,7 @@ class SharedHeapTest extends NodeScenario {
         Map<String, Pod.Container> named = new HashMap<>();
         for (int i = 0; i < containers; i++) {
             int number = 10 * pod + i;
-            node.init(oom.container(pod, number, "max", "20971520"), 300 + number, "java");
+            node.init(oom.container(pod, number), 300 + number, "java");
             named.put(id(number), new Pod.Container("c" + i, true, "", "", "", null, 0));
         }
         node.pods.put(uid(pod), new Pod(uid(pod), namespace, namespace, named, Pod.Info.UNKNOWN));
@@ -53,7 +53,7 @@ class SharedHeapTest extends NodeScenario {
         assertEquals(shown, node.shown().keySet());
         assertEquals(10 - shown.size(), node.sampler.status().containersLeftOut());
 
-        oom.ownLimit(containerPath(2, 20), 1);
+        oom.killAtOwnLimit(containerPath(2, 20));
         killAllInCi();
         assertEquals("2 container_limit=1", oom.shown("bank/c0"));
         oom.remove(PlainNode.podPath(2));

@@ -78,7 +78,7 @@ class ThrottlingStormTest extends NodeScenario {
     }
 
     private Deque<long[]> expected(String path) {
-        return minute.computeIfAbsent(path, made -> new ArrayDeque<>());
+        return minute.computeIfAbsent(path, _ -> new ArrayDeque<>());
     }
 
     @Test
@@ -104,12 +104,14 @@ class ThrottlingStormTest extends NodeScenario {
             for (ContainerState container : model.containers()) {
                 String path = container.cgroup().path().substring(1);
                 check(path, container.throttleWindow());
-                long now = container.throttling().stalledMicros();
+                long current = container.throttling().stalledMicros();
                 long before = stalled.getOrDefault(path, 0L);
-                assertTrue(now != Value.ABSENT && now >= before, path + " stalled " + before + " and then " + now);
-                stalled.put(path, now);
+                assertTrue(
+                        current != Value.ABSENT && current >= before,
+                        path + " stalled " + before + " and then " + current);
+                stalled.put(path, current);
             }
-            check(podPath(1), model.shownPods().get(0).throttleWindow());
+            check(podPath(1), model.shownPods().getFirst().throttleWindow());
             return model;
         });
     }

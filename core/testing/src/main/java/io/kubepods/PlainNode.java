@@ -213,7 +213,7 @@ public class PlainNode {
     }
 
     private EventCounts counts(String cgroup) {
-        return events.computeIfAbsent(cgroup, created -> new EventCounts());
+        return events.computeIfAbsent(cgroup, _ -> new EventCounts());
     }
 
     private static String eventsText(long... counts) {

@@ -36,7 +36,7 @@ public final class Seed {
             Process git = new ProcessBuilder("git", "rev-parse", "HEAD").start();
             String commit = new String(git.getInputStream().readAllBytes(), US_ASCII);
             return commit.matches("[0-9a-f]{40,}\\s*") ? Long.parseLong(commit.substring(0, 12), 16) : OUTSIDE_GIT;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return OUTSIDE_GIT; // git is not installed
         }
     }

@@ -6,7 +6,7 @@ package io.kubepods.dashboards;
  * @param name the legend of a line, or the title of a column
  */
 public record Query(String name, String expression) {
-    /** All series of both expressions. Without a label of its own, "or" would drop a container's second value. */
+    /** All series of both expressions. The second gets a label, because "or" drops series whose labels match one of the first. */
     static String both(String first, String second) {
         return first + "\nor label_replace(" + second + ", \"line\", \"2\", \"\", \"\")";
     }

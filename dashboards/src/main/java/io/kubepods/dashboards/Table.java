@@ -1,9 +1,7 @@
 package io.kubepods.dashboards;
 
 import static io.kubepods.dashboards.GrafanaJson.object;
-import static io.kubepods.dashboards.GrafanaJson.transformation;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -64,7 +62,8 @@ record Table(String title, String description, Size size, EmptyText empty, List<
         return new Table(title, description, size, empty, columns, other);
     }
 
-    private List<Column> values() {
+    /** The columns that have a query. */
+    List<Column> values() {
         return columns.stream().filter(Column::isValue).toList();
     }
 
@@ -95,98 +94,7 @@ record Table(String title, String description, Size size, EmptyText empty, List<
         Map<String, Object> json = object("type", "table");
         json.put("fieldConfig", object("defaults", defaults, "overrides", overrides));
         json.put("options", object("showHeader", true, "cellHeight", "sm"));
-        json.put("transformations", transformations());
+        json.put("transformations", new TableTransformations(this).json());
         return json;
-    }
-
-    private List<Object> transformations() {
-        List<Object> steps = new ArrayList<>();
-        steps.add(transformation("merge", object()));
-        steps.add(transformation("organize", organize()));
-        if (values().size() > 1) {
-            steps.add(transformation("filterByValue", withTheFirstValue()));
-        }
-        columns.stream().filter(column -> !column.parts().isEmpty()).forEach(column -> steps.add(join(column)));
-        if (columns.stream().anyMatch(Column::isHidden)) {
-            steps.add(transformation("organize", withoutHidden()));
-        }
-        // Also before the order by value, so that equal rows keep their place after a refresh.
-        columns.stream()
-                .filter(column -> List.of("pod", "workload").contains(column.source()))
-                .forEach(name -> steps.add(sortBy(name, false)));
-        if (order != Order.BY_FIRST_COLUMN && columns.contains(Column.SEVERITY)) {
-            steps.add(sortBy(Column.SEVERITY, false));
-        }
-        if (order == Order.LOWEST_FIRST_THEN_HIGHEST) {
-            steps.add(sortBy(values().get(1), true));
-        }
-        steps.add(sortBy(
-                order == Order.BY_FIRST_COLUMN ? columns.get(0) : values().get(0), order == Order.HIGHEST_FIRST));
-        List<Map<String, Object>> texts = columns.stream()
-                .filter(Column::needsText)
-                .map(column -> object("targetField", column.title(), "destinationType", "string"))
-                .toList();
-        if (!texts.isEmpty()) {
-            steps.add(transformation("convertFieldType", object("conversions", texts)));
-        }
-        return steps;
-    }
-
-    /** Grafana orders the fields by their names before it renames them. */
-    private Object organize() {
-        Map<String, Object> places = object();
-        Map<String, Object> titles = object();
-        Map<String, Object> hidden = object("Time", true, "instance", true);
-        for (Column column : columns) {
-            for (String field : fieldsOf(column)) {
-                hidden.remove(field);
-                places.put(field, columns.indexOf(column));
-                titles.put(field, column.title());
-            }
-        }
-        return organize(hidden, places, titles);
-    }
-
-    private static Object join(Column column) {
-        List<String> parts = column.parts().stream().map(Column::title).toList();
-        Object reduce = object("reducer", "allValues", "include", parts);
-        return transformation("calculateField", object("mode", "reduceRow", "alias", column.title(), "reduce", reduce));
-    }
-
-    /** It orders the columns again, because Grafana puts a joined one last. */
-    private Object withoutHidden() {
-        Map<String, Object> hidden = object();
-        Map<String, Object> places = object();
-        for (Column column : columns) {
-            if (column.isHidden()) {
-                hidden.put(column.title(), true);
-            } else {
-                places.put(column.title(), places.size());
-            }
-        }
-        return organize(hidden, places, object());
-    }
-
-    private static Object organize(Object hidden, Object places, Object titles) {
-        return object("excludeByName", hidden, "indexByName", places, "renameByName", titles);
-    }
-
-    /** The names that Grafana may give the column. It leaves out the query's letter if there is no other query. */
-    private List<String> fieldsOf(Column column) {
-        if (!column.isValue()) {
-            return List.of(column.source());
-        }
-        int index = values().indexOf(column);
-        String name = "Value #" + GrafanaJson.refId(index);
-        return index == 0 ? List.of("Value", name) : List.of(name);
-    }
-
-    private Object withTheFirstValue() {
-        Object filter = object("fieldName", values().get(0).title(), "config", transformation("isNotNull", object()));
-        return object("type", "include", "match", "any", "filters", List.of(filter));
-    }
-
-    private static Object sortBy(Column column, boolean isDescending) {
-        return transformation("sortBy", object("sort", List.of(object("field", column.title(), "desc", isDescending))));
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * The hidden variables that choose the lines of a graph: the pods that are worst now, and those with the highest peaks. topk in the graph would read
  * every pod, and choose again at each step.
  */
-record WorstPods(Variable now, Variable peak) {
+record WorstPods(Variable current, Variable peak) {
     private static final Pattern SELECTOR = Pattern.compile("\\w+\\{@}");
 
     /** @param lines one or two, each with the current value of every container */
@@ -28,7 +28,7 @@ record WorstPods(Variable now, Variable peak) {
     /** Draws these lines for the chosen pods. */
     Graph graph(String title, Unit unit, String description, Graph.Line... lines) {
         String chosen = "{cluster=~\"$cluster\", namespace=~\"$%1$s|$%2$s\", pod=~\"$%1$s|$%2$s\"}"
-                .formatted(now.name(), peak.name());
+                .formatted(current.name(), peak.name());
         Graph.Line[] drawn = Stream.of(lines)
                 .map(line -> line.withExpression(
                         Rows.PODS.each(line.expression().strip().replace("{@}", chosen))))
@@ -36,7 +36,7 @@ record WorstPods(Variable now, Variable peak) {
         String choice =
                 " It shows the three worst pods now, and the five with the highest peaks, one for each workload."
                         + " The hidden variables %s and %s choose them. Zoom in or select a namespace to see others.";
-        return Graph.of(title, unit, description + choice.formatted(now.name(), peak.name()), drawn)
+        return Graph.of(title, unit, description + choice.formatted(current.name(), peak.name()), drawn)
                 .ranking(Link.POD_OF_LINE, Link.toNode("__field.labels.instance"))
                 .ifEmpty(EmptyText.NONE_IN_ESSENTIAL);
     }

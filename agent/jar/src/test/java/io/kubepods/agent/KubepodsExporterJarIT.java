@@ -64,7 +64,7 @@ class KubepodsExporterJarIT {
                 RunningJar.startWith("-Dkubepods.advice.seconds=10", "--demo", "--kube.pod-labels=app")) {
             Wait.until("every family", () -> missing(demo).isEmpty()); // throttling needs a second tick
             assertEquals(2, demo.log().size(), () -> "two lines and no warning of the JVM's: " + demo.log());
-            assertTrue(demo.log().get(0).contains("Simulating"), demo.log()::toString);
+            assertTrue(demo.log().getFirst().contains("Simulating"), demo.log()::toString);
             // A difference is exported after two scrapes in a row.
             metrics(demo);
             List<String> drift = metrics(demo)
@@ -253,8 +253,8 @@ class KubepodsExporterJarIT {
                 node.oomKills(UID, ID, 1);
                 Wait.until("an event", () -> server.created().size() == 1);
                 assertTrue(
-                        server.created().get(0).contains("\"reason\":\"OOMKill\""),
-                        () -> server.created().get(0));
+                        server.created().getFirst().contains("\"reason\":\"OOMKill\""),
+                        () -> server.created().getFirst());
             }
         }
     }
@@ -272,7 +272,7 @@ class KubepodsExporterJarIT {
     private static boolean refuses(int port) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return !socket.isConnected();
-        } catch (SocketException e) { // refused, or reset if the kernel had accepted it
+        } catch (SocketException _) { // refused, or reset if the kernel had accepted it
             return true;
         }
     }

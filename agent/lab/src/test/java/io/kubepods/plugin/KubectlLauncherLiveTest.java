@@ -176,7 +176,7 @@ class KubectlLauncherLiveTest {
     void anArchiveThatCannotBeWrittenIsTriedOnceForEachJar() throws Exception {
         environment.put("KUBECTL_KUBEPODS_JAVA_OPTIONS", "-Xshare:off");
         assertAnswers(start(ANSWER));
-        Path marker = cached().get(0);
+        Path marker = cached().getFirst();
         assertEquals(0, Files.size(marker));
         Path jar = directory.resolve("plugins/kubepods-exporter.jar");
         Path next = Files.copy(jar, directory.resolve("next"), StandardCopyOption.COPY_ATTRIBUTES);

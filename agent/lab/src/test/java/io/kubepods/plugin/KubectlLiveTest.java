@@ -138,7 +138,7 @@ class KubectlLiveTest {
                 row.has("flags") ? List.of(expand(text(row, "flags")).split(" ", -1)) : List.of(), environment);
         String seen = run.code() == 0 ? "lists " + server.listed() : "fails";
         if (run.code() == 0 && !proxy.requests().isEmpty()) {
-            seen += " through " + proxy.requests().get(0);
+            seen += " through " + proxy.requests().getFirst();
         }
         return new Outcome(
                 seen + (Files.deleteIfExists(home.resolve("ran")) ? ", ran the program" : ", ran nothing"),

@@ -34,7 +34,7 @@ final class FastStart {
             SSLEngine engine = tls.createSSLEngine();
             engine.setUseClientMode(true);
             engine.beginHandshake();
-        } catch (GeneralSecurityException | SSLException e) {
+        } catch (GeneralSecurityException | SSLException _) {
             // the real connection reports it
         }
     }

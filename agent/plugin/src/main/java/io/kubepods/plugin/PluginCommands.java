@@ -267,7 +267,7 @@ final class PluginCommands {
     }
 
     private int patch(WorkloadAdvice.Report report) throws IOException {
-        WorkloadAdvice workload = report.workloads().get(0);
+        WorkloadAdvice workload = report.workloads().getFirst();
         if (report.workloads().size() > 1) {
             throw new IOException(
                     "Several workloads have this name. Add the kind, as in " + WorkloadText.name(workload) + ".");

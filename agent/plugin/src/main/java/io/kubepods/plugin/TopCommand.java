@@ -42,7 +42,7 @@ final class TopCommand {
     int run(boolean once) throws IOException, InterruptedException {
         Terminal.Size size = output.terminal.size();
         if (once || !output.terminal.isTerminal || !output.isText()) {
-            return print(fetch(soFar -> {}), new Terminal.Size(Integer.MAX_VALUE, size.columns()));
+            return print(fetch(_ -> {}), new Terminal.Size(Integer.MAX_VALUE, size.columns()));
         }
         TopReport report = fetch(soFar -> preview(soFar, size));
         while (true) {
@@ -51,7 +51,7 @@ final class TopCommand {
                     ? report.total() / CONTAINERS_PER_NODE
                     : report.coverage().nodes();
             Thread.sleep(REFRESH.toMillis() * Math.max(1, nodes / 100));
-            report = fetch(soFar -> {});
+            report = fetch(_ -> {});
         }
     }
 

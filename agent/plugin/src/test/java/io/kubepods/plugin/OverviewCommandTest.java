@@ -130,7 +130,7 @@ class OverviewCommandTest {
         addPod("front-0", crashed("exitCode: 1"));
         addPod("cache-0", "containerStatuses: [{name: app, ready: false, state: {running: {}}}]");
         addService("cache", "selector: {app: cache}, publishNotReadyAddresses: " + publishes);
-        cluster.logs = query -> endedAt + " FATAL cannot connect to cache\n";
+        cluster.logs = _ -> endedAt + " FATAL cannot connect to cache\n";
 
         assertEquals(
                 !publishes,
@@ -182,7 +182,7 @@ class OverviewCommandTest {
         addPod("front-0", crashed("exitCode: 1"));
         addPod("cache-0", crashed("exitCode: 137, reason: OOMKilled"));
         addService("cache", "selector: {app: cache}, clusterIP: 10.96.0.7");
-        cluster.logs = query -> endedAt + " FATAL " + line + "\n";
+        cluster.logs = _ -> endedAt + " FATAL " + line + "\n";
         assertEquals(follows ? List.of("cache[front]") : List.of("cache[]", "front[]"), causes());
         assertEquals(
                 follows, cluster.run("explain front --no-agents").out().matches("(?s).*OOM-killed.*exit code 1 .*"));
@@ -251,7 +251,7 @@ class OverviewCommandTest {
         cluster.add(
                 "{kind: Deployment, metadata: {namespace: shop, name: db}, spec: {replicas: 0, template: {metadata: {labels: {app: db}}}}}");
         addService("db", "selector: {app: db}");
-        cluster.logs = query -> endedAt + " FATAL cannot connect to db\n";
+        cluster.logs = _ -> endedAt + " FATAL cannot connect to db\n";
         for (String command : List.of("explain", "explain front")) {
             assertFalse(cluster.run(command + " --no-agents")
                     .has("Deployment db has no pods")
@@ -267,7 +267,7 @@ class OverviewCommandTest {
         addService("cache", "selector: {app: cache}");
         cluster.add(
                 "{kind: Event, metadata: {namespace: shop}, involvedObject: {kind: Pod, name: cache-0, uid: u}, type: Warning, reason: DNSConfigForming}");
-        cluster.logs = query -> endedAt + " FATAL cannot connect to cache\n";
+        cluster.logs = _ -> endedAt + " FATAL cannot connect to cache\n";
         cluster.run("explain deploy/front --no-agents").has("DNSConfigForming");
     }
 }

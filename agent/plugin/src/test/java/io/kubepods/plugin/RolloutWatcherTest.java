@@ -62,7 +62,7 @@ class RolloutWatcherTest {
 
     /** @param objects "" while the API server is away */
     private Gate.State await(Supplier<String> objects) throws IOException, InterruptedException {
-        ObjectSource cluster = (resource, namespace, labels, fields, items) -> {
+        ObjectSource cluster = (resource, _, _, _, items) -> {
             if (objects.get().isEmpty()) {
                 throw new IOException("Connection refused.");
             }

@@ -123,7 +123,7 @@ class WithoutAgentsTest {
         killed.withObject("/status/containerStatuses/0/lastState/terminated")
                 .put("exitCode", 1)
                 .put("startedAt", killedAt.minusSeconds(600).toString());
-        cluster.logs = query -> killedAt + " java.lang.OutOfMemoryError: Java heap space\n";
+        cluster.logs = _ -> killedAt + " java.lang.OutOfMemoryError: Java heap space\n";
         cluster.run("explain web-0 --no-agents").exits(0).has("kubectl (set|patch) .*deploy/web .*memory");
     }
 

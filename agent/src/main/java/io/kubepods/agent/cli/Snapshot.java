@@ -2,7 +2,6 @@ package io.kubepods.agent.cli;
 
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Format;
-import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -15,7 +14,7 @@ public final class Snapshot {
     public static void print(Launcher launcher, Config config, OutputStream out)
             throws IOException, InterruptedException {
         try (LocalNode node = launcher.open(config);
-                NodeSampler sampler = node.sampler()) {
+                var _ = node.sampler()) {
             node.awaitNames();
             Format.TEXT.write(new NodeMetrics(node.diagnostics(), config.metrics()), out);
             out.flush();

@@ -46,8 +46,8 @@ final class Top {
             out.print("\033[H" + text.replace("\n", "\033[K\n") + "\033[J");
             out.flush();
             Thread.sleep(INTERVAL_MILLIS);
-            TerminalSize now = TerminalSize.ofStandardOutput();
-            size = now == null ? size : now;
+            TerminalSize current = TerminalSize.ofStandardOutput();
+            size = current == null ? size : current;
         }
     }
 }

@@ -48,7 +48,7 @@ public final class AgentClient {
     public boolean isAvailable() throws InterruptedException {
         try {
             return get("/api/v1/oom", hasTls, login.authorization()).status() == 200;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -76,7 +76,7 @@ public final class AgentClient {
             if (envelope != null && envelope.containers() != null) {
                 return AgentAnswer.read(reply, type);
             }
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             // another server
         }
         throw new IOException(
@@ -92,7 +92,7 @@ public final class AgentClient {
                     || server.getAddress().isAnyLocalAddress();
             SSLEngine tls = withTls ? login.tls(isLocal ? "" : address.host()) : null;
             return new HttpExchange(
-                            (data, timeout) -> socket.getOutputStream().write(data),
+                            (data, _) -> socket.getOutputStream().write(data),
                             timeout -> receive(socket, timeout),
                             System.nanoTime() + TIMEOUT.toNanos())
                     .get(path, tls, authorization);

@@ -185,7 +185,7 @@ final class DemoContainer {
 
     private void oomKill() {
         DemoCgroup limiting = scope.limiting();
-        DemoProcess victim = scope.processes.get(0);
+        DemoProcess victim = scope.processes.getFirst();
         long anonKb = scope.get("memory.stat anon") >> 10;
         host.log(OOM_REPORT.formatted(
                 victim.name(),

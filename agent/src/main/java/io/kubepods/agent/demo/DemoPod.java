@@ -81,7 +81,7 @@ final class DemoPod {
 
     /** Null unless Kubernetes has stopped the pod. */
     DemoPodSpec.@Nullable Ending disruption() {
-        DemoContainer first = containers.get(0);
+        DemoContainer first = containers.getFirst();
         return first.ending == null || first.ending.disruption().isEmpty() || first.run.finishedAt() == null
                 ? null
                 : first.ending;
@@ -90,7 +90,7 @@ final class DemoPod {
     /** Adds the files of the pod's network, which are those of its sandbox's process. */
     void addNetwork(Path procfs, Map<Path, Map<String, String>> directories) {
         if (network != null && disruption() == null) {
-            int pid = slice.children.get(0).processes.get(0).pid();
+            int pid = slice.children.getFirst().processes.getFirst().pid();
             directories.put(procfs.resolve(pid + "/net"), network.files());
         }
     }

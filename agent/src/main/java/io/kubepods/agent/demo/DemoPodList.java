@@ -96,7 +96,7 @@ final class DemoPodList {
 
     /** A database is meant to wait for its disk. */
     private static String accepted(DemoPod pod) {
-        boolean isDatabase = pod.containers.get(0).spec.workload() == DemoPodSpec.Workload.CACHE;
+        boolean isDatabase = pod.containers.getFirst().spec.workload() == DemoPodSpec.Workload.CACHE;
         return isDatabase ? "\"kubepods-exporter/accept\": \"io_wait\"" : "";
     }
 
@@ -106,7 +106,7 @@ final class DemoPodList {
         return end == null || end.disruption().equals("Evicted")
                 ? ""
                 : ", \"deletionTimestamp\": \"%s\""
-                        .formatted(pod.containers.get(0).run.finishedAt());
+                        .formatted(pod.containers.getFirst().run.finishedAt());
     }
 
     private static String phase(DemoPod pod) {
@@ -119,7 +119,7 @@ final class DemoPodList {
                 isEvicted ? "Evicted" : "",
                 end.message(),
                 isEvicted ? "TerminationByKubelet" : end.disruption(),
-                pod.containers.get(0).run.finishedAt());
+                pod.containers.getFirst().run.finishedAt());
     }
 
     /** The controller and labels that belong to a name like cart-7c9d8b6f5d-4xk2p or catalog-db-0. */

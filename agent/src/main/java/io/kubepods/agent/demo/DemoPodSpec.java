@@ -198,7 +198,9 @@ record DemoPodSpec(String namespace, String name, List<Container> containers) {
         if (isStatic()) {
             return new PodPriority(2_000_001_000, "system-node-critical", true);
         }
-        return containers.get(0).workload == Workload.HOG ? new PodPriority(1_000, "high", false) : PodPriority.NONE;
+        return containers.getFirst().workload == Workload.HOG
+                ? new PodPriority(1_000, "high", false)
+                : PodPriority.NONE;
     }
 
     private List<ContainerSpec> specs(boolean sidecars) {

@@ -80,8 +80,7 @@ final class CadvisorFamilies {
         pressure(all);
         spec(all);
         processes(all);
-        all.add("container_last_seen", row -> clock.millis() / 1_000.0)
-                .help("Time of the scrape in seconds since 1970.");
+        all.add("container_last_seen", _ -> clock.millis() / 1_000.0).help("Time of the scrape in seconds since 1970.");
         all.addAll(disks.all());
         return all.toList();
     }

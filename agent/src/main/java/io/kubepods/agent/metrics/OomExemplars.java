@@ -32,7 +32,7 @@ final class OomExemplars {
                         incident.pod(),
                         incident.hasIdForName() ? "" : incident.container(),
                         incident.cause().label());
-                newest.computeIfAbsent(key, k -> exemplar(incident, victim));
+                newest.computeIfAbsent(key, _ -> exemplar(incident, victim));
             }
         }
     }

@@ -85,12 +85,12 @@ public final class FileThread implements Executor {
     private void await(long millis) {
         try {
             running.get(millis, MILLISECONDS);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             // The task continues in the background.
         } catch (ExecutionException e) {
             running = CompletableFuture.completedFuture(null);
             throw new IllegalStateException("Access to the " + file + " failed", e.getCause());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

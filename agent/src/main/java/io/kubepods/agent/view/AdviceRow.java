@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** A row of the page "Recommended resources". A note about the container has only the last column. */
-record AdviceRow(String field, String now, String recommended, String why) {
+record AdviceRow(String field, String current, String recommended, String why) {
     /** Gives a reason only once if a request and its limit share it. */
     static List<AdviceRow> of(Container container, Code<Change> change) {
         List<AdviceRow> rows = new ArrayList<>();

@@ -77,7 +77,7 @@ record Chart(
             pairs.add(new Plot(timelines, ends).pair());
         });
         pairs.sort(Comparator.<Pair>comparingInt(pair -> -severity(pod, pair.container))
-                .thenComparing(pair -> pair.charts.get(0).marks.isEmpty()));
+                .thenComparing(pair -> pair.charts.getFirst().marks.isEmpty()));
         return pairs;
     }
 
@@ -91,7 +91,7 @@ record Chart(
 
     /** Moves the text of a request aside if it is close to that of the limit. */
     int indent(Label level) {
-        Label first = levels.get(0);
+        Label first = levels.getFirst();
         return !level.equals(first) && Math.abs(level.position - first.position) < 2 * TOP ? 90 : 0;
     }
 
@@ -107,7 +107,7 @@ record Chart(
         Plot(List<Timeline> timelines, List<TerminationReport.Entry> ends) {
             Set<String> ids = new HashSet<>();
             this.ends = ends;
-            newest = timelines.get(0);
+            newest = timelines.getFirst();
             runs = timelines.stream()
                     .filter(run -> age(run.end()) < Series.SECONDS && ids.add(run.containerId()))
                     .toList();

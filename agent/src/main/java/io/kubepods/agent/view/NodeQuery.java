@@ -25,7 +25,7 @@ record NodeQuery(ContainerOrder order, String namespace, String find, boolean is
     /** Returns the first value of a parameter, or "". */
     private static String one(Request request, String name) {
         List<String> all = request.query().getOrDefault(name, List.of());
-        return all.isEmpty() ? "" : all.get(0);
+        return all.isEmpty() ? "" : all.getFirst();
     }
 
     List<ContainerReport> select(List<ContainerReport> rows) {

@@ -84,13 +84,13 @@ public final class PodSearch {
             throw notFound("pod " + asked, asked, names, model.podsProblem());
         }
         String only = parts.length == 3 ? parts[2] : null;
-        PodState pod = running.get(pods.get(0));
+        PodState pod = running.get(pods.getFirst());
         if (pod == null) {
-            List<Termination> ends = ended.getOrDefault(pods.get(0), List.of()).stream()
+            List<Termination> ends = ended.getOrDefault(pods.getFirst(), List.of()).stream()
                     .filter(end -> only == null || end.concerns(only))
                     .toList();
             if (ends.isEmpty()) {
-                throw notFound("container " + only + " of " + pods.get(0), asked, pods, "");
+                throw notFound("container " + only + " of " + pods.getFirst(), asked, pods, "");
             }
             return reports.withAlerts(node -> PodReporter.ended(node, ends, only, terminations), only);
         }

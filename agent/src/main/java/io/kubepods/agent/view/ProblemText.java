@@ -60,7 +60,7 @@ public record ProblemText(int columns, Instant now, List<Timeline> history) {
             lines.add("");
         }
         for (List<AlertReport> alike : withEqualDetails(alerts, diagnosis)) {
-            AlertReport alert = alike.get(0);
+            AlertReport alert = alike.getFirst();
             String others = alike.stream()
                     .skip(1)
                     .map(each -> " " + each.name() + " is open too.")

@@ -116,7 +116,7 @@ public final class SpecText {
                     AuditSentences.verdict(file)));
         }
         StringBuilder format = new StringBuilder();
-        for (int i = 0; i < rows.get(0).size(); i++) {
+        for (int i = 0; i < rows.getFirst().size(); i++) {
             int column = i;
             int width = rows.stream()
                     .mapToInt(row -> row.get(column).length())

@@ -79,10 +79,10 @@ class BlameTest extends CrowdedScenario {
         assertEquals(List.of("cpu_hog"), problems("encoder-0"));
         assertEquals(
                 List.of("limits.cpu 7500m", "metadata.annotations.kubepods-exporter/accept throttled"),
-                node.report("encoder-0").problems().get(0).edits().stream()
+                node.report("encoder-0").problems().getFirst().edits().stream()
                         .map(each -> each.field() + " " + each.to())
                         .toList());
-        assertEquals("7500m", node.spans().get(0).firstToSet());
+        assertEquals("7500m", node.spans().getFirst().firstToSet());
         assertExplains("encoder-0", "# as now; if its work can wait, this leaves CPUs to other pods");
         assertExplains("encoder-0", "# cpu: 7500m # only if its work can wait, and with the annotation");
         assertExplains("encoder-0", "Waiting for CPUs: shop/web0, shop/web1, shop/web2, shop/web3 and shop/web4.");
@@ -129,8 +129,11 @@ class BlameTest extends CrowdedScenario {
         passBesideBusyService(service);
 
         assertAlerts("node_cpu_contention container_runtime /" + service);
-        String sentence =
-                Diagnosed.reports(node.agent.sampler()).node().alerts().get(0).sentence();
+        String sentence = Diagnosed.reports(node.agent.sampler())
+                .node()
+                .alerts()
+                .getFirst()
+                .sentence();
         assertTrue(sentence.contains("the system service /" + service + " used 1"), sentence);
     }
 

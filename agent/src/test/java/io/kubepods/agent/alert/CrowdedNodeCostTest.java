@@ -44,7 +44,7 @@ class CrowdedNodeCostTest extends CrowdedScenario {
         waitForAMinute();
         long bytes = diagnose();
         assertEquals(pods, waiting());
-        assertExplains(servers.get(0).name, request > 300 ? "No other workload is far above" : "Furthest above");
+        assertExplains(servers.getFirst().name, request > 300 ? "No other workload is far above" : "Furthest above");
         return bytes / pods;
     }
 
@@ -54,7 +54,7 @@ class CrowdedNodeCostTest extends CrowdedScenario {
 
     private long diagnose() {
         NodeSampler sampler = node.agent.sampler();
-        return sampler.sample(model -> {
+        return sampler.sample(_ -> {
             long before = threads.getCurrentThreadAllocatedBytes();
             Diagnosed.reports(sampler).problems();
             Diagnosed.reports(sampler).alerts();
@@ -64,7 +64,7 @@ class CrowdedNodeCostTest extends CrowdedScenario {
 
     private long waiting() {
         NodeSampler sampler = node.agent.sampler();
-        return sampler.sample(model -> Diagnosed.reports(sampler).problems()).stream()
+        return sampler.sample(_ -> Diagnosed.reports(sampler).problems()).stream()
                 .filter(each -> each.id().equals("cpu_contention"))
                 .count();
     }

@@ -37,14 +37,14 @@ class CrowdedNodeTest extends CrowdedScenario {
         assertExplains("web-0", "with 2 waiting pods. The cause is media/encoder.");
         assertExplains("encoder-0", "KubepodsNodeCpuContention is open");
         // The first burst is only seen in an average of five seconds.
-        assertTrue(List.of("2100m", "2200m").contains(node.spans().get(0).firstToSet()));
-        assertEquals("media", node.spans().get(0).labels().get("namespace"));
-        assertEquals("encoder", node.spans().get(0).labels().get("workload"));
+        assertTrue(List.of("2100m", "2200m").contains(node.spans().getFirst().firstToSet()));
+        assertEquals("media", node.spans().getFirst().labels().get("namespace"));
+        assertEquals("encoder", node.spans().getFirst().labels().get("workload"));
 
         encoders.forEach(isRollout ? each -> each.replace(2_200, 0) : each -> each.resize(2_200, 0));
         pass(20, () -> servers.forEach(each -> each.main.run(300, 5)));
         assertEquals(1, node.spans().size());
-        assertTrue(node.spans().get(0).to() < 19 * 60);
+        assertTrue(node.spans().getFirst().to() < 19 * 60);
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class CrowdedNodeTest extends CrowdedScenario {
         });
 
         assertAlerts(alert);
-        assertEquals(2, node.spans().get(0).lastValue());
+        assertEquals(2, node.spans().getFirst().lastValue());
     }
 
     @Test
@@ -240,8 +240,8 @@ class CrowdedNodeTest extends CrowdedScenario {
         node.repeat(7 * 60, 1, () -> List.of(web, cache).forEach(each -> each.main.waitForMemory(400)));
         assertExplains("web-0", "because the node is short of memory");
         assertAlerts("node_memory_stall workload media/cache requests.memory");
-        assertEquals("3840Mi", node.spans().get(0).firstToSet());
-        assertEquals(1, node.spans().get(0).lastValue());
+        assertEquals("3840Mi", node.spans().getFirst().firstToSet());
+        assertEquals(1, node.spans().getFirst().lastValue());
 
         node.node.count(PlainNode.containerPath(1, 2), PlainNode.Event.OOM_KILL, 1);
         node.pass(60);

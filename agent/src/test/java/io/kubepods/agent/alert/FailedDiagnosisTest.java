@@ -33,7 +33,7 @@ class FailedDiagnosisTest extends AlertScenario {
 
     private <T> T withBug(Class<T> type, T input) {
         return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                     if (!failing.isEmpty() && CallStack.has(failing)) {
                         throw bug;
                     }
@@ -76,7 +76,7 @@ class FailedDiagnosisTest extends AlertScenario {
         node.runJob("ci", "build-0");
         node.pass(MINUTE);
         node.repeat(1, MINUTE, api::oomKill);
-        Map<String, String> open = alerts().get(0);
+        Map<String, String> open = alerts().getFirst();
 
         try (CapturedLog log = new CapturedLog(Failures.class)) {
             failing = stage;

@@ -40,7 +40,7 @@ class GrowthThatEndsTest extends AlertScenario {
     @Test
     void growthThatHasLevelledOffHasNoForecast() throws IOException {
         fill("StatefulSet");
-        assertTrue(secondsInAlert().get(0) > 0);
+        assertTrue(secondsInAlert().getFirst() > 0);
         assertExplains("db-0", "at this rate reaches its limit");
 
         node.idle(6 * 60);
@@ -82,8 +82,8 @@ class GrowthThatEndsTest extends AlertScenario {
     private void assertOneKillWithoutLeak() {
         assertEquals(
                 List.of("oom"), node.spans().stream().map(AlertNode.Span::alert).toList());
-        assertFalse(node.spans().get(0).labels().containsKey("leak"));
-        assertEquals("17Gi", node.spans().get(0).firstToSet());
+        assertFalse(node.spans().getFirst().labels().containsKey("leak"));
+        assertEquals("17Gi", node.spans().getFirst().firstToSet());
         assertEquals(Set.of("17Gi"), PlacesOfValue.onPage(node.report("db-0"), "main", "limits.memory"));
         assertFalse(node.explain("db-0").contains("leak"), node.explain("db-0"));
     }

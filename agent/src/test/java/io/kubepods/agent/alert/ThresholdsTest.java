@@ -85,7 +85,7 @@ class ThresholdsTest extends AlertScenario {
         node.pass(16 * 60);
         List<Sample> last = node.scrapes.getLast();
         int mebibytes = (int) Exposition.of(last, "kubepods_alert_recommended_bytes")
-                        .get(0)
+                        .getFirst()
                         .value()
                 >> 20;
         pod.resize(200, mebibytes);
@@ -120,7 +120,7 @@ class ThresholdsTest extends AlertScenario {
 
             assertEquals(1, log.lines().size());
             assertTrue(log.lines()
-                    .get(0)
+                    .getFirst()
                     .matches("Pod shop/web-.: " + MEMORY + " must be .* but is high. The default applies."));
         }
         assertEquals(

@@ -100,7 +100,7 @@ class ValueToSetTest extends AlertScenario {
     void theGaugeFollowsTheNeedWithoutANewAlert() throws IOException {
         TestPod api = node.run("shop", "api-0");
         node.repeat(60, 20, () -> api.main.addWork(60, 1));
-        String first = node.spans().get(0).firstToSet();
+        String first = node.spans().getFirst().firstToSet();
         node.repeat(15, 20, () -> api.main.addWork(300, 1));
         assertEquals(List.of("throttled limits.cpu 800m"), gauges());
 
@@ -160,7 +160,7 @@ class ValueToSetTest extends AlertScenario {
 
         assertEquals(
                 List.of(Edit.of("limits.cpu", "100m", "400m")),
-                node.report("api-0").problems().get(0).edits());
+                node.report("api-0").problems().getFirst().edits());
     }
 
     @ParameterizedTest

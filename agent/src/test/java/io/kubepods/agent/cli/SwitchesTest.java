@@ -63,7 +63,7 @@ class SwitchesTest {
         PrintStream out = new PrintStream(said, true, UTF_8);
         Commands.run(launcher, arguments.toArray(String[]::new), environment, out, out);
         assertEquals("", said.toString(UTF_8));
-        return served.get(0);
+        return served.getFirst();
     }
 
     @ParameterizedTest

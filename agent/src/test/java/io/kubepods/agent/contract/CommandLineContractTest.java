@@ -135,8 +135,8 @@ class CommandLineContractTest {
         for (String line : lines.promised()) {
             Map<String, String> environment = new HashMap<>();
             List<String> arguments = new ArrayList<>(Arrays.asList(line.split(" ", -1)));
-            while (arguments.get(0).matches("[A-Z_]+=.*")) {
-                String[] variable = arguments.remove(0).split("=", 2);
+            while (arguments.getFirst().matches("[A-Z_]+=.*")) {
+                String[] variable = arguments.removeFirst().split("=", 2);
                 environment.put(variable[0], variable[1]);
             }
             if (run(environment, onTheNode(arguments.toArray(String[]::new))) == 0) {

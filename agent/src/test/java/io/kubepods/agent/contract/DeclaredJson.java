@@ -55,7 +55,7 @@ final class DeclaredJson {
         for (DeclaredJson all = new DeclaredJson(); all.choice < all.choices; all.choice++) {
             JsonNode json = JsonMapper.shared().readTree(ReportJson.indented((Record) all.sample(report)));
             // Only the values of enums begin with a letter.
-            new JsonFields(to, Set.of(), (field, text) -> text.matches("[a-zA-Z].*")).read(name, json);
+            new JsonFields(to, Set.of(), (_, text) -> text.matches("[a-zA-Z].*")).read(name, json);
         }
     }
 

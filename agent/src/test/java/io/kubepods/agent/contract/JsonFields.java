@@ -17,7 +17,7 @@ public final class JsonFields {
      * @param choices names of fields with a fixed set of values; each value is an entry too
      */
     public JsonFields(Contract to, Set<String> maps, Set<String> choices) {
-        this(to, maps, (name, text) -> choices.contains(name));
+        this(to, maps, (name, _) -> choices.contains(name));
     }
 
     /** @param isChoice takes the name and the text of a field */

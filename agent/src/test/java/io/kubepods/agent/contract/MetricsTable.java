@@ -22,7 +22,7 @@ final class MetricsTable {
         String labelsAbove = "";
         String helpAbove = "";
         for (List<Family<?>> row : rows.values()) {
-            Family<?> first = row.get(0);
+            Family<?> first = row.getFirst();
             String labels = labels(first);
             table.append("| %s | %s | %s | %s%s |\n"
                     .formatted(
@@ -40,7 +40,7 @@ final class MetricsTable {
     /** Returns the smallest profile for each name, or just one if all have the same. */
     private static String profiles(List<Family<?>> row) {
         List<String> profiles = row.stream().map(MetricsTable::smallestProfile).toList();
-        return Set.copyOf(profiles).size() == 1 ? profiles.get(0) : String.join(", ", profiles);
+        return Set.copyOf(profiles).size() == 1 ? profiles.getFirst() : String.join(", ", profiles);
     }
 
     private static String smallestProfile(Family<?> family) {

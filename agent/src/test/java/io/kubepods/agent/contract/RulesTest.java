@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -94,9 +93,7 @@ class RulesTest {
                 .append(ofAdvise.replace("$resource", "cpu").replace("$unit", "cores"))
                 .append(ofAdvise.replace("$resource", "memory").replace("$unit", "bytes"));
         Dashboard.all().forEach(dashboard -> readers.append(GrafanaJson.of(dashboard)));
-        List<JsonNode> rules = Rules.all(Rules.RECORDINGS);
-        Collections.reverse(rules); // a rule reads only earlier ones
-        for (JsonNode rule : rules) {
+        for (JsonNode rule : Rules.all(Rules.RECORDINGS).reversed()) { // a rule reads only earlier ones
             String name = text(rule, "record");
             assertTrue(
                     !name.isEmpty()
@@ -135,9 +132,9 @@ class RulesTest {
                 .filter(rule -> text(rule, "alert").equals(alert.ruleName()))
                 .toList();
         assertEquals(1, rules.size());
-        String query = text(rules.get(0), "expr");
+        String query = text(rules.getFirst(), "expr");
         assertTrue(query.matches("(?s).*kubepods_alert\\{alert=~?\"" + alert.label() + "[\"|].*"), query);
-        assertFalse(rules.get(0).has("for") || query.matches("(?s).*(ALERTS|:kubepods_).*"), query);
+        assertFalse(rules.getFirst().has("for") || query.matches("(?s).*(ALERTS|:kubepods_).*"), query);
     }
 
     /** People review this file before they install it. */

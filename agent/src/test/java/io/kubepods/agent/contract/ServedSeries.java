@@ -44,8 +44,8 @@ final class ServedSeries {
         for (JsonNode rule : rules) {
             if (rule.has("record")) {
                 PromQl query = PromQl.of(rule.path("expr").asString());
-                Set<String> own = labels.computeIfAbsent(rule.path("record").asString(), name -> new HashSet<>());
-                String first = query.selectors().get(0).metric();
+                Set<String> own = labels.computeIfAbsent(rule.path("record").asString(), _ -> new HashSet<>());
+                String first = query.selectors().getFirst().metric();
                 own.addAll(query.grouping());
                 own.addAll(rule.path("labels").propertyNames());
                 if (query.grouping().isEmpty() || first.endsWith(":condition")) {
@@ -88,7 +88,7 @@ final class ServedSeries {
             Set<String> families = Set.copyOf(labels.keySet());
             for (Sample sample : samples(agent)) {
                 if (!families.contains(sample.name())) {
-                    labels.computeIfAbsent(sample.name(), name -> new HashSet<>())
+                    labels.computeIfAbsent(sample.name(), _ -> new HashSet<>())
                             .addAll(sample.labels().keySet());
                 }
             }

@@ -104,7 +104,7 @@ class DemoNodeTest {
         List<String> ofCart = tree.children(NodeTree.parent(tree.scope("cart")));
         ofCart.remove(tree.scope("cart"));
         assertEquals(1, ofCart.size());
-        assertProcess(tree, ofCart.get(0), "pause", -998);
+        assertProcess(tree, ofCart.getFirst(), "pause", -998);
     }
 
     private void assertProcess(NodeTree tree, String cgroup, String name, int oomScoreAdj) throws IOException {
@@ -159,10 +159,10 @@ class DemoNodeTest {
             String before = read(kept);
             for (int i = 0; i < 20; i++) {
                 node.step(SECOND);
-                String now = read(kept);
-                assertNotEquals(before, now);
-                assertEquals(Files.readString(file), now);
-                before = now;
+                String current = read(kept);
+                assertNotEquals(before, current);
+                assertEquals(Files.readString(file), current);
+                before = current;
             }
         }
     }

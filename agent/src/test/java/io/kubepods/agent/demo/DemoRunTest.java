@@ -246,7 +246,7 @@ class DemoRunTest {
     @Test
     void eachBehaviourIsVisibleWithinAMinute() {
         List<NodeTree> trees = RUN.subList(0, 61);
-        NodeTree first = trees.get(0);
+        NodeTree first = trees.getFirst();
         NodeTree last = trees.get(60);
         String cart = last.scope("cart");
         assertEquals(600, last.number(cart, "cpu.stat", "nr_periods"));

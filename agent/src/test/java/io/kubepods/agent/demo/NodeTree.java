@@ -23,7 +23,7 @@ record NodeTree(Map<String, Map<String, String>> cgroups, JsonNode pods, Map<Str
                 if (Files.isRegularFile(path)) {
                     String directory =
                             node.cgroupfs().relativize(path.getParent()).toString();
-                    cgroups.computeIfAbsent(directory, key -> new TreeMap<>())
+                    cgroups.computeIfAbsent(directory, _ -> new TreeMap<>())
                             .put(path.getFileName().toString(), Files.readString(path));
                 }
             }
@@ -38,7 +38,7 @@ record NodeTree(Map<String, Map<String, String>> cgroups, JsonNode pods, Map<Str
     Map<String, Double> numbers(String cgroup, String file) {
         return parsed.computeIfAbsent(
                 cgroup + "/" + file,
-                key -> parse(cgroups.getOrDefault(cgroup, Map.of()).getOrDefault(file, "")));
+                _ -> parse(cgroups.getOrDefault(cgroup, Map.of()).getOrDefault(file, "")));
     }
 
     private static Map<String, Double> parse(String text) {

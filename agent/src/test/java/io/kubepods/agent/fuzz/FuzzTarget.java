@@ -93,7 +93,7 @@ enum FuzzTarget {
         private String scrape(Function<PosixFiles, KernelFiles> files) throws IOException {
             SimulatedNode.SamplerBuilder builder = NODE.samplerBuilder();
             try (NodeSampler sampler =
-                    builder.files(real -> files.apply(builder.posix)).build(pods())) {
+                    builder.files(_ -> files.apply(builder.posix)).build(pods())) {
                 sampler.tick();
                 return metrics(sampler);
             }
@@ -229,7 +229,7 @@ enum FuzzTarget {
                     try {
                         PodReport report = PodSearch.explain(Diagnosed.of(sampler), name);
                         check(!ExplainText.of(report, ProblemText.MAX_COLUMNS).isEmpty(), report::toString);
-                    } catch (PodSearch.NotFoundException e) { // the pod has no cgroup
+                    } catch (PodSearch.NotFoundException _) { // the pod has no cgroup
                     }
                 }
             }
@@ -337,7 +337,7 @@ enum FuzzTarget {
                     check(
                             answer.length == 0 || new String(answer, ISO_8859_1).startsWith("HTTP/1."),
                             () -> new String(answer, ISO_8859_1));
-                } catch (SocketException e) {
+                } catch (SocketException _) {
                     // The server may reset the connection. It must answer the next one.
                 }
             }
@@ -360,7 +360,7 @@ enum FuzzTarget {
         if (PODS.isEmpty()) {
             PODS.add(Fixtures.pods(NODE.root));
         }
-        return PODS.get(0);
+        return PODS.getFirst();
     }
 
     private static String metrics(NodeSampler sampler) throws IOException {
@@ -378,7 +378,7 @@ enum FuzzTarget {
             MADE.add(made);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(made)));
         }
-        return MADE.get(0);
+        return MADE.getFirst();
     }
 
     /** Shared by all inputs until the process ends. */
@@ -389,7 +389,7 @@ enum FuzzTarget {
                     Map.of("/a", request -> Response.text(200, request.query().toString())),
                     ServerSecurity.NONE));
         }
-        return STARTED.get(0);
+        return STARTED.getFirst();
     }
 
     private static void delete(Path directory) {

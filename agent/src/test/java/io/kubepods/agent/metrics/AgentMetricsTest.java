@@ -39,7 +39,7 @@ class AgentMetricsTest {
         NodeSampler sampler = Diagnosed.node(directory).sampler(PodSource.NONE);
         AtomicLong count = new AtomicLong();
         List<Family<Status>> more = new Families<Status>()
-                .add("kubepods_agent_test_errors_total", status -> count.get())
+                .add("kubepods_agent_test_errors_total", _ -> count.get())
                 .help("help")
                 .toList();
         try (AgentMetrics metrics = new AgentMetrics(sampler, "1", "", more, Profile.FULL)) {

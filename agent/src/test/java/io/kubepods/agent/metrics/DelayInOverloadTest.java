@@ -42,7 +42,7 @@ class DelayInOverloadTest {
         node.pass(seconds);
         List<Double> delays = delays();
         assertEquals(1, delays.size());
-        assertEquals(delay, delays.get(0), 0.01);
+        assertEquals(delay, delays.getFirst(), 0.01);
     }
 
     private TestPod afterItsStart(TestPod pod) throws IOException {

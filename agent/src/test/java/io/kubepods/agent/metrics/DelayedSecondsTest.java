@@ -36,7 +36,7 @@ class DelayedSecondsTest {
     }
 
     private double value() throws IOException {
-        return values().get(0);
+        return values().getFirst();
     }
 
     private TestPod server() throws IOException {
@@ -52,9 +52,9 @@ class DelayedSecondsTest {
         double before = 0;
         for (int second = 0; second < 400; second++) {
             node.pass(1);
-            double now = value();
-            assertTrue(now >= before && now <= before + 1.001, before + " to " + now);
-            before = now;
+            double current = value();
+            assertTrue(current >= before && current <= before + 1.001, before + " to " + current);
+            before = current;
         }
         assertEquals(360, before, 0.5);
         node.pass(120);

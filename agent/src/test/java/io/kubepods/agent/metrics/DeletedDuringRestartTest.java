@@ -54,7 +54,7 @@ class DeletedDuringRestartTest {
                 node.spans().stream()
                         .map(span -> labels.stream().map(span.labels()::get).toList())
                         .toList());
-        assertEquals("512Mi", node.spans().get(0).firstToSet());
+        assertEquals("512Mi", node.spans().getFirst().firstToSet());
         assertEquals(
                 List.of("build container_limit 1.0"),
                 Exposition.of(node.scrapeNow(), "kubepods_ooms_total").stream()

@@ -149,7 +149,7 @@ class HeldCountersTest {
             List<Sample> later = ServedCounters.read(own, Format.TEXT);
             for (String name : List.of("kubepods_agent_read_errors_total", "kubepods_agent_malformed_files_total")) {
                 assertEquals(List.of(0.0), values(first, name), name);
-                assertTrue(values(later, name).get(0) > 0, name);
+                assertTrue(values(later, name).getFirst() > 0, name);
             }
         }
     }

@@ -259,7 +259,7 @@ class HighestWorkingSetTest {
                 200,
                 LongStream.of(node.report("api-0")
                                         .history()
-                                        .get(0)
+                                        .getFirst()
                                         .workingSetBytes()
                                         .values())
                                 .max()

@@ -23,9 +23,9 @@ class MetricGroupsTest {
     @Test
     void theRowDecidesAndNotTheName() {
         List<Family<Object>> families = new Families<>()
-                .add("kubepods_container_refills_total", subject -> 1)
+                .add("kubepods_container_refills_total", _ -> 1)
                 .group(MetricGroup.MEMORY_STAT)
-                .add("kubepods_pod_memory_stat_bytes", subject -> 1)
+                .add("kubepods_pod_memory_stat_bytes", _ -> 1)
                 .toList();
         assertEquals(List.of("kubepods_pod_memory_stat_bytes"), namesWithout(MetricGroup.MEMORY_STAT, families));
         assertEquals(2, namesWithout(MetricGroup.PRESSURE, families).size());

@@ -101,7 +101,7 @@ class OtherNodesTest {
         List<Sample> found =
                 scrape(family).filter(each -> each.label(label).equals(value)).toList();
         assertEquals(1, found.size(), found.toString());
-        return found.get(0);
+        return found.getFirst();
     }
 
     private Set<String> labels(String family, String label) throws IOException {
@@ -146,8 +146,9 @@ class OtherNodesTest {
         assertEquals(524_288, one("container_ulimits_soft", "container", "api").value());
         assertEquals(
                 "java",
-                sampler.sample(model ->
-                        Objects.requireNonNull(model.containers().get(0).init()).command()));
+                sampler.sample(model -> Objects.requireNonNull(
+                                model.containers().getFirst().init())
+                        .command()));
     }
 
     @Test

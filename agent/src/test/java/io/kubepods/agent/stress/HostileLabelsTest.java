@@ -102,7 +102,7 @@ class HostileLabelsTest {
     }
 
     private String pod(int pod) {
-        List<String> texts = LABELS.stream().map(label -> text(pod)).toList();
+        List<String> texts = LABELS.stream().map(_ -> text(pod)).toList();
         Map<String, String> labels = new TreeMap<>();
         for (int i = 0; i < texts.size(); i++) {
             labels.put(LABELS.get(i), encodable(texts.get(i)));
@@ -132,7 +132,7 @@ class HostileLabelsTest {
 
     private static Map<String, String> unescaped(Map<String, String> labels) {
         Map<String, String> all = new TreeMap<>(labels);
-        all.replaceAll((label, value) -> unescaped(value));
+        all.replaceAll((_, value) -> unescaped(value));
         return all;
     }
 

@@ -43,7 +43,7 @@ final class NoDescriptors {
             while (true) {
                 taken.push(new FileInputStream("/dev/null"));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // no descriptor is left
         }
     }
@@ -58,7 +58,7 @@ final class NoDescriptors {
         for (Path descriptor : all) {
             try {
                 open += Files.readSymbolicLink(descriptor).startsWith(directory) ? 1 : 0;
-            } catch (NoSuchFileException e) {
+            } catch (NoSuchFileException _) {
                 // the descriptor that lists them
             }
         }
@@ -86,7 +86,7 @@ final class NoDescriptors {
     private static void load(String file, ClassLoader loader) {
         try {
             Class.forName(file.substring(0, file.length() - CLASS.length()).replace('/', '.'), false, loader);
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             // a test class that needs a missing library
         }
     }

@@ -92,7 +92,7 @@ class ReadFaultsTest {
             node = Diagnosed.node(root);
             SimulatedNode.SamplerBuilder builder = node.samplerBuilder();
             posix = builder.posix;
-            sampler = builder.files(real -> this).build(pods);
+            sampler = builder.files(_ -> this).build(pods);
             metrics = new NodeMetrics(Diagnosed.of(sampler));
             cadvisor = new CadvisorMetrics(sampler, InstantSource.fixed(Instant.EPOCH));
         }
@@ -156,14 +156,14 @@ class ReadFaultsTest {
     void everyReadFailsOnce(String name, int errno) throws IOException {
         Path node = Fixtures.node(name);
         PodsFile pods = Fixtures.pods(node);
-        Outcome whole = new FaultyNode(node, pods, read -> 0).run();
+        Outcome whole = new FaultyNode(node, pods, _ -> 0).run();
         assertTrue(whole.reads() > 300, () -> whole.reads() + " reads");
         assertEquals(Map.of(), whole.errors());
         for (int i = 0; i < whole.reads(); i++) {
             int at = i;
             FaultyNode faultyNode = new FaultyNode(node, pods, read -> read == at ? errno : 0);
             Outcome faulty = faultyNode.run();
-            KernelFile file = faultyNode.failed.get(0);
+            KernelFile file = faultyNode.failed.getFirst();
             assertNothingElse(whole, faulty, Errno.name(errno) + " of " + file);
             assertTrue(
                     without(whole.during(), faulty.during()).size() < SERIES_OF_ONE_FILE,
@@ -180,12 +180,12 @@ class ReadFaultsTest {
     void everyFileIsMissingOnce() throws IOException {
         Path node = Fixtures.node("kubeadm");
         PodsFile pods = Fixtures.pods(node);
-        Outcome whole = new FaultyNode(node, pods, read -> 0).run();
+        Outcome whole = new FaultyNode(node, pods, _ -> 0).run();
         for (int i = 0; i < whole.reads(); i++) {
             int at = i;
             FaultyNode faultyNode = new FaultyNode(node, pods, read -> read == at ? Errno.ENOENT : 0);
             Outcome faulty = faultyNode.run();
-            KernelFile file = faultyNode.failed.get(0);
+            KernelFile file = faultyNode.failed.getFirst();
             assertNothingElse(whole, faulty, "no " + file);
             boolean isProc = !file.toString().contains("/cgroup/");
             assertTrue(isProc || faulty.errors().isEmpty(), () -> faulty.errors() + " without " + file);
@@ -197,11 +197,11 @@ class ReadFaultsTest {
         Random random = Seed.random(getClass());
         Path node = Fixtures.node("crio-crun");
         PodsFile pods = Fixtures.pods(node);
-        Outcome whole = new FaultyNode(node, pods, read -> 0).run();
+        Outcome whole = new FaultyNode(node, pods, _ -> 0).run();
         for (int i = 0; i < 300; i++) {
             int percent = 1 + random.nextInt(60);
             FaultyNode faultyNode = new FaultyNode(
-                    node, pods, read -> random.nextInt(100) < percent ? ERRNOS[random.nextInt(ERRNOS.length)] : 0);
+                    node, pods, _ -> random.nextInt(100) < percent ? ERRNOS[random.nextInt(ERRNOS.length)] : 0);
             Outcome faulty = faultyNode.run();
             assertNothingElse(whole, faulty, faultyNode.failed.toString());
             assertEquals(

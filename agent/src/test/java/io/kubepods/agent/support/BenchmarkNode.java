@@ -99,7 +99,7 @@ public final class BenchmarkNode implements AutoCloseable {
 
     private long oomScoreAdj() throws IOException {
         long totalKib = Long.parseLong(
-                Files.readAllLines(node.procfs.resolve("meminfo")).get(0).replaceAll("\\D", ""));
+                Files.readAllLines(node.procfs.resolve("meminfo")).getFirst().replaceAll("\\D", ""));
         return 1_000 - 1_000L * 128 * 1_024 / totalKib;
     }
 
@@ -278,7 +278,7 @@ public final class BenchmarkNode implements AutoCloseable {
             """.formatted(now * 100_000)));
         for (int pod = 1; pod <= 5; pod++) {
             Path cgroup = cgroupfs().resolve(scope(pod, 1));
-            CountingFile stat = containers.get(pod * cgroupsInPod + 1).get(0);
+            CountingFile stat = containers.get(pod * cgroupsInPod + 1).getFirst();
             CountingFile pressure =
                     new CountingFile(cgroup.resolve("cpu.pressure"), seconds, now -> """
                 some avg10=4.00 avg60=4.00 avg300=4.00 total=%1$d

@@ -37,10 +37,10 @@ final class CountingFile {
     }
 
     void second(long seconds) {
-        byte[] now = text.apply(seconds).getBytes(US_ASCII);
-        if (now.length != memory.capacity()) {
+        byte[] content = text.apply(seconds).getBytes(US_ASCII);
+        if (content.length != memory.capacity()) {
             throw new IllegalStateException("another length: " + text.apply(seconds));
         }
-        memory.put(0, now);
+        memory.put(0, content);
     }
 }

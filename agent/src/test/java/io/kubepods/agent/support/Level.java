@@ -48,7 +48,7 @@ public enum Level {
                 .map(feature -> row(Stream.concat(
                         Stream.of(feature.what),
                         Arrays.stream(values()).map(level -> feature.isServedAt(level) ? "yes" : "absent"))));
-        return row(header.stream()) + row(header.stream().map(cell -> "---")) + rows.collect(Collectors.joining());
+        return row(header.stream()) + row(header.stream().map(_ -> "---")) + rows.collect(Collectors.joining());
     }
 
     private static String row(Stream<String> cells) {

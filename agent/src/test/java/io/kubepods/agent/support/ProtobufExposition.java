@@ -37,7 +37,7 @@ public final class ProtobufExposition {
                 int declared = types.getOrDefault(number, UNKNOWN);
                 int type = (int) (tag & 7);
                 check((declared & 7) == type, "field " + number + " of wire type " + type);
-                List<Object> values = fields.computeIfAbsent(number, n -> new ArrayList<>());
+                List<Object> values = fields.computeIfAbsent(number, _ -> new ArrayList<>());
                 check((declared & REPEATED) != 0 || values.isEmpty(), "field " + number + " twice");
                 values.add(
                         switch (type) {
@@ -54,15 +54,15 @@ public final class ProtobufExposition {
         }
 
         String text(int number) {
-            return all(number).isEmpty() ? "" : string((ByteBuffer) all(number).get(0));
+            return all(number).isEmpty() ? "" : string((ByteBuffer) all(number).getFirst());
         }
 
         double number(int number) {
-            return all(number).isEmpty() ? 0 : (Double) all(number).get(0);
+            return all(number).isEmpty() ? 0 : (Double) all(number).getFirst();
         }
 
         long integer(int number) {
-            return all(number).isEmpty() ? 0 : (Long) all(number).get(0);
+            return all(number).isEmpty() ? 0 : (Long) all(number).getFirst();
         }
 
         List<ByteBuffer> messages(int number) {
@@ -137,15 +137,24 @@ public final class ProtobufExposition {
         check(metric.fields().size() == (labels.isEmpty() ? 1 : 2), name + " is of several types");
         switch (type) {
             case "gauge" ->
-                add(name, labels, Message.of(metric.messages(2).get(0), VALUE).number(1));
+                add(
+                        name,
+                        labels,
+                        Message.of(metric.messages(2).getFirst(), VALUE).number(1));
             case "counter" ->
-                add(name, labels, Message.of(metric.messages(3).get(0), COUNTER).number(1));
+                add(
+                        name,
+                        labels,
+                        Message.of(metric.messages(3).getFirst(), COUNTER).number(1));
             case "summary" ->
-                summary(name, labels, Message.of(metric.messages(4).get(0), SUMMARY));
+                summary(name, labels, Message.of(metric.messages(4).getFirst(), SUMMARY));
             case "histogram" ->
-                histogram(name, labels, Message.of(metric.messages(7).get(0), HISTOGRAM));
+                histogram(name, labels, Message.of(metric.messages(7).getFirst(), HISTOGRAM));
             default ->
-                add(name, labels, Message.of(metric.messages(5).get(0), VALUE).number(1));
+                add(
+                        name,
+                        labels,
+                        Message.of(metric.messages(5).getFirst(), VALUE).number(1));
         }
     }
 

@@ -45,14 +45,14 @@ public final class ServedCounters {
                 continue;
             }
             String name = sample.name() + sample.labels();
-            Last now = new Last(sample.value(), of.apply(sample), scrape);
-            Last before = byName.put(name, now);
-            boolean isOther = now.of.startsWith(WHILE_SERVED) && before != null && before.scrape < scrape - 1;
-            if (before != null && before.of.equals(now.of) && !isOther) {
+            Last current = new Last(sample.value(), of.apply(sample), scrape);
+            Last before = byName.put(name, current);
+            boolean isOther = current.of.startsWith(WHILE_SERVED) && before != null && before.scrape < scrape - 1;
+            if (before != null && before.of.equals(current.of) && !isOther) {
                 compared++;
-                if (now.value < before.value) {
-                    throw new AssertionError(name + " of " + now.of + " fell from " + before.value + " to " + now.value
-                            + " within " + (scrape - before.scrape) + " scrapes");
+                if (current.value < before.value) {
+                    throw new AssertionError(name + " of " + current.of + " fell from " + before.value + " to "
+                            + current.value + " within " + (scrape - before.scrape) + " scrapes");
                 }
             }
         }

@@ -57,8 +57,8 @@ class ClockJumpTest extends TenantNode {
         db.crash(1);
         loop.crash(1);
         assertCounted(9, 1);
-        assertEquals(time, ends("ci").get(0).time());
-        assertTrue(ends("bank").get(0).containers().get(0).watched());
+        assertEquals(time, ends("ci").getFirst().time());
+        assertTrue(ends("bank").getFirst().containers().getFirst().watched());
     }
 
     @ParameterizedTest

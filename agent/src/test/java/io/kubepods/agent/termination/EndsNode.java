@@ -115,11 +115,11 @@ abstract class EndsNode extends AgentOnNode {
     }
 
     Termination last() {
-        return log().all().get(0);
+        return log().all().getFirst();
     }
 
     EndedContainer lastContainer() {
-        return last().containers().get(0);
+        return last().containers().getFirst();
     }
 
     String line() {

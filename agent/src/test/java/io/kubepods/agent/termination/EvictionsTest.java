@@ -42,7 +42,7 @@ class EvictionsTest extends EndsNode {
         ticks(90);
         Instant evictedAt = now();
         end("", spec, target("TerminationByKubelet") + EVICTED + ", " + status);
-        assertEquals(evictedAt, log().all().get(0).time());
+        assertEquals(evictedAt, log().all().getFirst().time());
         assertEquals(1, counted());
     }
 
@@ -98,7 +98,7 @@ class EvictionsTest extends EndsNode {
                         + " request of 50Mi; /system.slice/backup.service grew by 200Mi to 300Mi. Suspicion: Others caused the shortage.",
                 line());
         assertHas("evicted because the node was short of memory", top());
-        assertEquals(1, log().counts().evictions().get(0).count());
+        assertEquals(1, log().counts().evictions().getFirst().count());
 
         pods.remove(evicted);
         node.clock.advanceSeconds(3_500);

@@ -136,7 +136,7 @@ class ExitsTest extends EndsNode {
         restartAgent();
         assertEquals(
                 before,
-                EndProblems.problem(log().all().get(0)).before().stream()
+                EndProblems.problem(log().all().getFirst()).before().stream()
                         .map(Problem::title)
                         .collect(Collectors.joining()));
     }

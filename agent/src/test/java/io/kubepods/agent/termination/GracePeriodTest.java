@@ -50,7 +50,7 @@ class GracePeriodTest extends EndsNode {
         assertEquals(
                 Stream.ofNullable(exceeded).toList(),
                 log().all().stream()
-                        .map(end -> end.containers().get(0).gracePeriodSeconds())
+                        .map(end -> end.containers().getFirst().gracePeriodSeconds())
                         .toList());
         assertEquals(0, counted());
     }
@@ -108,7 +108,7 @@ class GracePeriodTest extends EndsNode {
         List<Termination> before = log().all();
         restartAgent();
         assertEquals("killed", causes());
-        assertEquals(before.get(0).containers(), last().containers());
+        assertEquals(before.getFirst().containers(), last().containers());
     }
 
     @Test

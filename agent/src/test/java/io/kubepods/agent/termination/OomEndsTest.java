@@ -120,7 +120,7 @@ class OomEndsTest extends EndsNode {
         ticks(100);
         end("", "", exit(1, 1, "Error"));
 
-        int[] ages = last().history().get(0).workingSetBytes().secondsAgo();
+        int[] ages = last().history().getFirst().workingSetBytes().secondsAgo();
         assertEquals(
                 valuesOfHalfAMinute, IntStream.of(ages).filter(age -> age < 30).count());
     }

@@ -134,7 +134,7 @@ class ProblemSeriesTest extends EndsNode {
         });
         assertEquals(
                 List.of("p2"),
-                sampler.sample(model -> tracker.update(Diagnosed.of(sampler).diagnosis(), nanos())).stream()
+                sampler.sample(_ -> tracker.update(Diagnosed.of(sampler).diagnosis(), nanos())).stream()
                         .map(each -> each.pod())
                         .toList());
         assertEquals(1, Diagnosed.of(sampler).failures().count());

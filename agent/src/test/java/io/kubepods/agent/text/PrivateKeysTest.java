@@ -79,7 +79,7 @@ public class PrivateKeysTest {
                 der[i] ^= (byte) wrong;
                 try {
                     new Pem(whole.label(), der).privateKey(certified);
-                } catch (GeneralSecurityException e) {
+                } catch (GeneralSecurityException _) {
                     // Any other exception fails the test, and so does an endless loop.
                 }
             }
@@ -92,7 +92,7 @@ public class PrivateKeysTest {
     }
 
     private static Pem pem(String file) throws Exception {
-        return Pem.blocks(Files.readString(TLS.resolve(file))).get(0);
+        return Pem.blocks(Files.readString(TLS.resolve(file))).getFirst();
     }
 
     private static PublicKey publicKey(String name) throws Exception {

@@ -128,7 +128,7 @@ class AdviceOfRunsTest extends PodsFileScenario {
         ticks(610);
         assertEquals(
                 expected,
-                Diagnosed.reports(sampler).advice().containers().get(0).podSettings().stream()
+                Diagnosed.reports(sampler).advice().containers().getFirst().podSettings().stream()
                         .map(each -> each.setting() + " " + each.recommended())
                         .collect(Collectors.joining()));
         assertEquals(
@@ -177,7 +177,8 @@ class AdviceOfRunsTest extends PodsFileScenario {
         pods(pod(1, "Job", 2048, "Error") + pod(2, "Job", 2048, ""));
         run(2, 60, 200);
         assertEquals(2048, limit(2));
-        assertEquals(1, Diagnosed.reports(sampler).advice().containers().get(0).observedMinutes());
+        assertEquals(
+                1, Diagnosed.reports(sampler).advice().containers().getFirst().observedMinutes());
     }
 
     @Test
@@ -188,7 +189,7 @@ class AdviceOfRunsTest extends PodsFileScenario {
         assertEquals(2048, limit(1));
         assertEquals(
                 Duration.ZERO,
-                Diagnosed.of(sampler).advisor().recommendations().get(0).observed());
+                Diagnosed.of(sampler).advisor().recommendations().getFirst().observed());
         assertFalse(RandomAdvice.gauges(sampler).containsKey("p1/a/requests.cpu"), "is withheld");
     }
 

@@ -145,7 +145,7 @@ class DemoTourTest {
     void theHighRatioSaysWhyItHasNoAlert() {
         assertTrue(PodSearch.explain(Diagnosed.of(demo), "auth")
                 .problems()
-                .get(0)
+                .getFirst()
                 .evidence()
                 .contains("An alert needs a delay of 150 ms."));
     }
@@ -155,8 +155,9 @@ class DemoTourTest {
     void aPodsPageBeginsWithItsDelayedContainer(String name, String bar) {
         PodReport pod = PodSearch.explain(Diagnosed.of(demo), name);
 
-        assertEquals(name, Chart.of(pod).get(0).container());
-        assertEquals(bar, requireNonNull(DelayChart.of(pod, name)).bars().get(0).cssClass());
+        assertEquals(name, Chart.of(pod).getFirst().container());
+        assertEquals(
+                bar, requireNonNull(DelayChart.of(pod, name)).bars().getFirst().cssClass());
     }
 
     @ParameterizedTest
@@ -191,7 +192,7 @@ class DemoTourTest {
     @Test
     void theHighRatioGetsNoFixAndNoHigherLimit() throws IOException {
         PodReport auth = PodSearch.explain(Diagnosed.of(demo), "auth");
-        assertEquals("", auth.problems().get(0).fix());
+        assertEquals("", auth.problems().getFirst().fix());
         assertEquals(Set.of("500m"), PlacesOfValue.onPage(auth, "auth", "limits.cpu"));
         assertTrue(scrape("kubepods_container_cpu_recommended_limit_cores").stream()
                 .noneMatch(each -> each.label("container").equals("auth") && each.value() > 0.5));
@@ -238,7 +239,7 @@ class DemoTourTest {
     void theGraphOfExportsHasItsThreeSpikes() {
         long[] bytes = PodSearch.explain(Diagnosed.of(demo), "exports")
                 .history()
-                .get(0)
+                .getFirst()
                 .workingSetBytes()
                 .values();
         long high = 220 << 20;

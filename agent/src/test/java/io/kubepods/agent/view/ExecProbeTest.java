@@ -49,12 +49,12 @@ class ExecProbeTest {
                                 10_000 * busySeconds, 10 * busySeconds, 10 * busySeconds, 990_000 * busySeconds));
                 node.ticks(sampler, 1);
             }
-            List<String> fixes = Diagnosed.reports(sampler).node().containers().get(0).problems().stream()
+            List<String> fixes = Diagnosed.reports(sampler).node().containers().getFirst().problems().stream()
                     .filter(each -> each.id().equals("throttled"))
                     .map(each -> each.fix())
                     .toList();
-            assertTrue(fixes.get(0).startsWith("Raise limits.cpu"), fixes::toString);
-            assertEquals(isNamed, fixes.get(0).contains("make the probe cheaper or rarer."), fixes::toString);
+            assertTrue(fixes.getFirst().startsWith("Raise limits.cpu"), fixes::toString);
+            assertEquals(isNamed, fixes.getFirst().contains("make the probe cheaper or rarer."), fixes::toString);
         }
     }
 }

@@ -99,9 +99,13 @@ class HeapVerdictsTest extends PodsFileScenario {
         ticks(5);
 
         assertVerdict("grow to 1536Mi.*Raise limits.memory from 1Gi to 2Gi");
-        Problem listed =
-                Diagnosed.reports(sampler).ooms().incidents().get(0).problems().get(0);
-        assertEquals("2Gi", listed.edits().get(0).to());
+        Problem listed = Diagnosed.reports(sampler)
+                .ooms()
+                .incidents()
+                .getFirst()
+                .problems()
+                .getFirst();
+        assertEquals("2Gi", listed.edits().getFirst().to());
     }
 
     /** A kill makes the agent read the limits again, and the runtime delete the cgroup. Here, the runtime is faster. */

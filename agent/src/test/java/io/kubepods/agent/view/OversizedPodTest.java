@@ -35,7 +35,7 @@ class OversizedPodTest extends PodsFileScenario {
     private void run() {
         for (int second = 0; second < 10; second++) {
             sampler.tick();
-            sampler.sample(model -> 0);
+            sampler.sample(_ -> 0);
             node.clock.advanceSeconds(1);
         }
     }
@@ -59,12 +59,12 @@ class OversizedPodTest extends PodsFileScenario {
         assertFalse(usual.recommended().isEmpty());
 
         PodReport large = PodSearch.explain(Diagnosed.of(sampler), "ci/pod-1");
-        assertEquals("c0", large.containers().get(0).container());
+        assertEquals("c0", large.containers().getFirst().container());
         assertEquals(1, large.ooms().size());
         assertNull(large.qos().computed());
         assertNull(large.evictionRank());
         assertEquals(List.of(), large.recommended());
-        assertTrue(Stream.concat(large.files().stream(), large.containers().get(0).files().stream())
+        assertTrue(Stream.concat(large.files().stream(), large.containers().getFirst().files().stream())
                 .allMatch(file -> file.expected() == null));
         assertTrue(ExplainText.of(large, ProblemText.MAX_COLUMNS).contains("The pod has more than 64 containers"));
     }

@@ -103,7 +103,7 @@ class PagesAgreeTest {
                             .orElse(
                                     report.containers().isEmpty()
                                             ? ""
-                                            : report.containers().get(0).container());
+                                            : report.containers().getFirst().container());
                     String name = pod + " " + container + " " + edit.field();
                     checks.add(() -> assertEquals(edit.to(), inBlock(blocks, container, edit.field()), name));
                     checks.add(() -> assertEquals(edit.to(), recommended.get(name), name));
@@ -160,9 +160,9 @@ class PagesAgreeTest {
         assertTrue(page("exports").contains("highest 88 %"), page("exports"));
     }
 
-    /** The container has restarted three times in the last ten minutes, and was always at its limit. Its second pause covers no whole step. */
+    /** The container has restarted three times in the last ten minutes, and was always at its limit. A step without two ticks of one instance has no value. */
     @Test
-    void theSmallGraphCoversEachInstanceWithGapsWhileNoneRan() throws Exception {
+    void theSmallGraphCoversEachInstance() throws Exception {
         String graph = find("<svg class=\"spark\".*?</svg>", page("pricing"))
                 .findFirst()
                 .orElseThrow()

@@ -71,7 +71,7 @@ class StoppedContainerTest extends PodsFileScenario {
     void comesAfterAContainerWithMoreOoms() throws IOException {
         node.oomKills(UID, LOG, 2);
         ticks(5);
-        assertTrue(top().get(0).startsWith("log true 2 "), top().toString());
+        assertTrue(top().getFirst().startsWith("log true 2 "), top().toString());
     }
 
     @Test

@@ -113,7 +113,7 @@ class VerdictBaselineTest {
         }
         Set<List<String>> explained = Stream.concat(
                         rows.stream().map(ContainerReport::podPath),
-                        exported.stream().map(each -> each.get(0)))
+                        exported.stream().map(each -> each.getFirst()))
                 .flatMap(pod -> PodSearch.explain(Diagnosed.of(sampler), pod).problems().stream()
                         .map(each -> List.of(pod, requireNonNullElse(each.container(), ""), each.id())))
                 .collect(Collectors.toSet());

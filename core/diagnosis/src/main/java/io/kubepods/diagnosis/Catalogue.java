@@ -132,9 +132,6 @@ public final class Catalogue {
             NodeOomKilled.class, MemoryHog.class,
             OomHandlerKilled.class, MemoryHog.class);
 
-    private static final Map<String, Check.Kind> KINDS =
-            CHECKS.stream().map(Check::kind).collect(Collectors.toMap(Check.Kind::id, kind -> kind));
-
     private static final Map<String, Check> BY_ID =
             CHECKS.stream().collect(Collectors.toMap(check -> check.kind().id(), check -> check));
 
@@ -148,7 +145,7 @@ public final class Catalogue {
         return Objects.requireNonNull(KINDS_BY_CHECK.get(check));
     }
 
-    /** False for the id of a newer agent. */
+    /** Returns false for an unknown id, which a newer agent may send. */
     public static boolean has(String id, Trait trait) {
         Check check = find(id);
         return check != null && kind(check).traits().contains(trait);
@@ -171,9 +168,9 @@ public final class Catalogue {
     }
 
     static boolean explains(Problem cause, Problem effect) {
-        Check.Kind kind = KINDS.get(cause.id());
-        Check check = find(effect.id());
-        return kind != null && check != null && kind.explains().contains(check.getClass());
+        Check ofCause = BY_ID.get(cause.id());
+        Check ofEffect = find(effect.id());
+        return ofCause != null && ofEffect != null && kind(ofCause).explains().contains(ofEffect.getClass());
     }
 
     static @Nullable Check find(String id) {

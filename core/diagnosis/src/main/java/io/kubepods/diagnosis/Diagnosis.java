@@ -37,7 +37,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
      * @param ends from {@link EndProblems#summarize}
      */
     public static Diagnosis of(List<Facts> current, List<Problem> ends) {
-        return of(current, ends, bug -> {});
+        return of(current, ends, _ -> {});
     }
 
     /** @param onFailure is called for each check that throws */
@@ -188,7 +188,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
 
     /** The severity of the worst problem; 0 if there is none. */
     public int severity() {
-        return problems.isEmpty() ? 0 : problems.get(0).severity();
+        return problems.isEmpty() ? 0 : problems.getFirst().severity();
     }
 
     /** @param change must keep each problem's severity */

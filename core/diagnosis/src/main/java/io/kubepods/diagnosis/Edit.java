@@ -29,7 +29,10 @@ public record Edit(
 
     static Edit setting(@Nullable String container, String field, ResourceSetting value) {
         return new Edit(
-                container, field, value.now() < 0 ? null : value.text(value.now()), value.text(value.recommended()));
+                container,
+                field,
+                value.inSpec() < 0 ? null : value.text(value.inSpec()),
+                value.text(value.recommended()));
     }
 
     public boolean isOfPod() {

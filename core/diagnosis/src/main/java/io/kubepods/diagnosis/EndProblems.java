@@ -93,13 +93,13 @@ public final class EndProblems {
 
     /** Returns the problem of one end, with those from just before it. */
     public static Problem problem(Termination end) {
-        return problem(end, bug -> {});
+        return problem(end, _ -> {});
     }
 
     /** If a check has a bug, the next one decides. */
     private static Problem problem(Termination end, Consumer<Bug> onFailure) {
         EndedContainer only = end.disruption() == null && !end.containers().isEmpty()
-                ? end.containers().get(0)
+                ? end.containers().getFirst()
                 : null;
         String container = Known.text(end.container());
         Facts facts = Facts.ofEnd(end, container);
@@ -143,7 +143,7 @@ public final class EndProblems {
 
     /** Runs the checks on the facts from just before the end. */
     public static List<Problem> before(Termination end) {
-        return before(end, bug -> {});
+        return before(end, _ -> {});
     }
 
     private static List<Problem> before(Termination end, Consumer<Bug> onFailure) {

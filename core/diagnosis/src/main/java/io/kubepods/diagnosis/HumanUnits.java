@@ -57,7 +57,7 @@ public final class HumanUnits {
     /** "a, b and c". There must be at least one. */
     public static String listed(List<String> words) {
         int last = words.size() - 1;
-        return last == 0 ? words.get(0) : String.join(", ", words.subList(0, last)) + " and " + words.get(last);
+        return last == 0 ? words.getFirst() : String.join(", ", words.subList(0, last)) + " and " + words.get(last);
     }
 
     /** "150 ms" or "1.2 s"; "" for null. */

@@ -21,12 +21,12 @@ public record Trigger(
 
     /** For a problem that has been a warning for so many minutes. */
     public static Trigger afterMinutes(Alert alert, int minutes) {
-        return new Trigger(alert, Problem.WARNING, Duration.ofMinutes(minutes), 0, end -> true);
+        return new Trigger(alert, Problem.WARNING, Duration.ofMinutes(minutes), 0, _ -> true);
     }
 
     /** For the first termination, the second one, and so on. */
     public static Trigger at(Alert alert, int termination) {
-        return new Trigger(alert, Problem.WARNING, Duration.ZERO, termination, end -> true);
+        return new Trigger(alert, Problem.WARNING, Duration.ZERO, termination, _ -> true);
     }
 
     public Trigger fromSeverity(int severity) {

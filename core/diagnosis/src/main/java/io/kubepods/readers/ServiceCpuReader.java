@@ -46,7 +46,7 @@ final class ServiceCpuReader {
         this.reader = reader;
     }
 
-    /** Returns the use that {@link #read} keeps up to date; null if the cgroup is not followed. */
+    /** Starts to track a service. Returns its CPU use during shortages, which {@link #read} updates; null if the cgroup is not tracked. */
     @Nullable
     ShortageUse add(Cgroup cgroup) {
         if (all.size() < MAX_SERVICES && MemoryReader.mayBeService(cgroup)) {

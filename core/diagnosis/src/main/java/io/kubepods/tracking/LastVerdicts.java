@@ -31,7 +31,10 @@ final class LastVerdicts {
                 .filter(old ->
                         old instanceof Harm.Ended || hasFailed.test(old.labels().problem()))
                 .filter(old -> found.stream().noneMatch(each -> replaces(each, old)))
-                .map(old -> old instanceof Harm.Lasting lasting ? lasting.unconfirmed() : old);
+                .map(old -> switch (old) {
+                    case Harm.Lasting lasting -> lasting.unconfirmed();
+                    case Harm.Ended ended -> ended;
+                });
         return Stream.concat(found.stream(), kept).toList();
     }
 
@@ -39,10 +42,11 @@ final class LastVerdicts {
         if (next.trigger().alert() != old.trigger().alert()) {
             return false;
         }
-        if (old instanceof Harm.Ended ended) {
-            return next instanceof Harm.Ended other && other.id() == ended.id();
-        }
-        return next.labels().problem().equals(old.labels().problem())
-                && next.labels().container().equals(old.labels().container());
+        return switch (old) {
+            case Harm.Ended ended -> next instanceof Harm.Ended other && other.id() == ended.id();
+            case Harm.Lasting lasting ->
+                next.labels().problem().equals(lasting.labels().problem())
+                        && next.labels().container().equals(lasting.labels().container());
+        };
     }
 }

@@ -125,7 +125,7 @@ public final class NodeDiagnosis {
     }
 
     private Problem withValues(Problem problem, String uid, String namespace, String name) {
-        return RaiseValues.addTo(problem, advisor, namespace, name, pods.apply(uid));
+        return RaiseValues.fromAdvice(problem, advisor, namespace, name, pods.apply(uid));
     }
 
     /** Its fixes lack the recommended values. The caller handles a failure. */

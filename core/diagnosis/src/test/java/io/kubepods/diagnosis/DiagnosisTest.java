@@ -44,7 +44,7 @@ class DiagnosisTest {
                         List.of())
                 .problems();
         assertEquals(List.of("memory_unit", "drift"), ids(problems));
-        assertEquals("40 has memory_unit. Likely consequences: has drift.", FactsText.line(problems.get(0)));
+        assertEquals("40 has memory_unit. Likely consequences: has drift.", FactsText.line(problems.getFirst()));
     }
 
     @ParameterizedTest
@@ -63,9 +63,9 @@ class DiagnosisTest {
         List<Termination> ends = List.of(FactsText.end("cause=" + cause + ", time=" + secondsAgo));
         assertEquals(
                 severity,
-                EndProblems.summarize(EndProblems.judge(
-                                ends, FactsText.NOW, end -> since, bug -> Assertions.fail(bug.cause())))
-                        .get(0)
+                EndProblems.summarize(
+                                EndProblems.judge(ends, FactsText.NOW, _ -> since, bug -> Assertions.fail(bug.cause())))
+                        .getFirst()
                         .severity());
     }
 
@@ -77,10 +77,7 @@ class DiagnosisTest {
         assertEquals(
                 List.of("failed with exit code 1 (2 times, last 1 min ago)", "failed with exit code 2 (1 min ago)"),
                 EndProblems.summarize(EndProblems.judge(
-                                ends,
-                                FactsText.NOW,
-                                end -> EndProblems.Since.DOWN,
-                                bug -> Assertions.fail(bug.cause())))
+                                ends, FactsText.NOW, _ -> EndProblems.Since.DOWN, bug -> Assertions.fail(bug.cause())))
                         .stream()
                         .map(each -> ProblemLine.title(each, FactsText.NOW))
                         .toList());

@@ -83,7 +83,7 @@ class HostTest extends DiagnosedScenario {
     @ValueSource(
             strings = {"cpu  1 2 3 4\n", "cpu  1 2 3 4 5 6 7 x\n", "intr 1 2 3 4 5 6 7 8\n", "cpu  1 2 3 4 5 6 7 8"})
     void aMalformedFileIsCounted(String text) throws IOException {
-        run(0, 20, second -> proc("stat", text));
+        run(0, 20, _ -> proc("stat", text));
         assertEquals(List.of(), problems());
         assertEquals(1, node.errors().size());
     }
@@ -129,7 +129,7 @@ class HostTest extends DiagnosedScenario {
         });
         String line = Diagnosed.reports(node.sampler).node().containers().stream()
                 .filter(row -> row.podPath().equals("shop/db"))
-                .map(row -> ProblemLine.of(row.problems().get(0)))
+                .map(row -> ProblemLine.of(row.problems().getFirst()))
                 .findFirst()
                 .orElseThrow();
         assertTrue(("db io_wait: " + line).startsWith(WAITS + rest), line);

@@ -44,13 +44,14 @@ class HungExecTest {
         Files.writeString(process.resolve("mountinfo"), "731 722 0:61 / /dev/shm rw - tmpfs shm rw,size=65536k\n");
 
         try (NodeSampler sampler = node.samplerBuilder().files(this::watched).build(PodSource.NONE)) {
-            sampler.sample(model -> 0);
+            sampler.sample(_ -> 0);
             for (long second = 0; second < 90; second++) {
                 node.write(CONTAINER, "cpu.stat", PlainNode.cpuStat(1_000_000 * second, 10 * second, 0, 0));
                 node.ticks(sampler, 1);
             }
             boolean isFound = sampler.sample(
-                    Set.of(Extra.values()), model -> model.containers().get(0).init() != null);
+                    Set.of(Extra.values()),
+                    model -> model.containers().getFirst().init() != null);
             assertEquals(expected, String.join(" ", blocking).replace(node.procfs + "/", ""));
             assertTrue(isFound);
         }

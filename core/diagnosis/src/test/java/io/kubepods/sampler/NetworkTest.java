@@ -331,7 +331,7 @@ class NetworkTest extends DiagnosedScenario {
         node.clock.advanceSeconds(15);
         return node.sampler.sample(
                 Set.of(Extra.CONNECTIONS),
-                model -> model.shownPods().get(0).network().sentSegments());
+                model -> model.shownPods().getFirst().network().sentSegments());
     }
 
     private long readsInFourMinutes() {

@@ -4,6 +4,7 @@ import static io.kubepods.PlainNode.containerPath;
 import static io.kubepods.PlainNode.id;
 import static io.kubepods.PlainNode.podPath;
 import static io.kubepods.PlainNode.uid;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,14 +29,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Changes at moments when a file is not read. */
+/** The sampler skips reads of unchanged files. These tests change a file at a moment when it is skipped. */
 class SparedReadsTest extends DiagnosedScenario {
     private static final String CONTAINER = containerPath(1, 1);
-    private static final long TENTH = 100_000_000L;
 
     /** A node with one container that has not changed for a while. */
-    private void quiet() {
-        node.init(oom.container(1, 1, "max", "20971520"), 301, "java");
+    private void startUnchangedContainer() {
+        node.init(oom.container(1, 1), 301, "java");
         node.name(uid(1), "shop-0", Map.of(id(1), "api"));
         oom.ticks(12);
         oom.shown();
@@ -46,47 +47,47 @@ class SparedReadsTest extends DiagnosedScenario {
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         oom.ticks(5);
         assertEquals(1, node.sampler.ooms().size());
-        assertEquals(OomCause.CONTAINER_LIMIT, node.sampler.ooms().get(0).cause());
+        assertEquals(OomCause.CONTAINER_LIMIT, node.sampler.ooms().getFirst().cause());
     }
 
     /** The slices are read again after the containers. */
     @Test
     void oomDuringAScrape() {
-        quiet();
-        int[] times = {0};
-        node.clock.advanceNanos(10 * TENTH);
+        startUnchangedContainer();
+        int[] sliceReads = {0};
+        node.clock.advance(Duration.ofSeconds(1));
         node.beforeRead = () -> {
-            if (node.isReading("kubepods.slice", "memory.events") && ++times[0] == 2) {
-                oom.ownLimit(CONTAINER, 1);
+            if (node.isReading("kubepods.slice", "memory.events") && ++sliceReads[0] == 2) {
+                oom.killAtOwnLimit(CONTAINER);
             }
         };
-        node.sampler.sample(SampledNode.CADVISOR, model -> 0);
+        node.sampler.sample(SampledNode.CADVISOR, _ -> 0);
         node.beforeRead = () -> {};
-        assertEquals(2, times[0]);
+        assertEquals(2, sliceReads[0]);
         assertOneOom();
     }
 
     /** The second scrape within a second reads only the slices. */
     @Test
     void oomBetweenTwoScrapes() {
-        quiet();
-        node.clock.advanceNanos(10 * TENTH);
-        node.sampler.sample(model -> 0);
-        node.clock.advanceNanos(TENTH);
+        startUnchangedContainer();
+        node.clock.advance(Duration.ofSeconds(1));
+        node.sampler.sample(_ -> 0);
+        node.clock.advance(Duration.ofMillis(100));
         node.sampler.tick();
-        oom.ownLimit(CONTAINER, 1);
-        node.clock.advanceNanos(5 * TENTH);
-        node.sampler.sample(SampledNode.CADVISOR, model -> 0);
+        oom.killAtOwnLimit(CONTAINER);
+        node.clock.advance(Duration.ofMillis(500));
+        node.sampler.sample(SampledNode.CADVISOR, _ -> 0);
         assertOneOom();
     }
 
     @Test
     void oomInAnUnreadableCgroup() {
-        quiet();
-        oom.ownLimit(CONTAINER, 1);
+        startUnchangedContainer();
+        oom.killAtOwnLimit(CONTAINER);
         node.unreadable = CONTAINER;
-        node.clock.advanceNanos(10 * TENTH);
-        node.sampler.sample(model -> 0);
+        node.clock.advance(Duration.ofSeconds(1));
+        node.sampler.sample(_ -> 0);
         node.unreadable = "";
         assertOneOom();
     }
@@ -94,25 +95,25 @@ class SparedReadsTest extends DiagnosedScenario {
     /** Writing memory.max can kill before the write returns; inotify reports the change only afterwards. */
     @Test
     void reportsALimitThatIsBeingWritten() throws IOException {
-        quiet();
-        overwrite(CONTAINER, "memory.max", '1'); // 10,971,520
-        oom.ownLimit(CONTAINER, 1);
+        startUnchangedContainer();
+        overwriteFirstByte(CONTAINER, "memory.max", '1'); // 10,971,520
+        oom.killAtOwnLimit(CONTAINER);
         oom.ticks(5);
-        assertEquals(10_971_520, node.sampler.ooms().get(0).limitBytes());
+        assertEquals(10_971_520, node.sampler.ooms().getFirst().limitBytes());
     }
 
     /** The pod was resized, and a scrape has read the new limits. Pod and container have the same limit, and the kernel charges the pod first. */
     @Test
     void reportsALimitThatAScrapeHasRead() {
-        quiet();
+        startUnchangedContainer();
         for (String level : List.of(podPath(1), CONTAINER)) {
             node.write(level, "memory.max", "41943040\n");
         }
         oom.shown();
-        oom.oom(podPath(1), CONTAINER, 1, true);
+        oom.atLimitOf(podPath(1)).killsContainer(CONTAINER);
         oom.remove(CONTAINER);
         assertOneOom();
-        assertEquals(41_943_040, node.sampler.ooms().get(0).limitBytes());
+        assertEquals(41_943_040, node.sampler.ooms().getFirst().limitBytes());
     }
 
     /** The runtime may write the limit long after it has created the cgroup, and the container may be deleted before the next scrape. */
@@ -125,48 +126,48 @@ class SparedReadsTest extends DiagnosedScenario {
         oom.ticks(12);
         node.write(CONTAINER, "memory.max", written + "\n");
         oom.ticks(ticksBeforeTheKill);
-        oom.oom(podPath(1), CONTAINER, 1, true);
+        oom.atLimitOf(podPath(1)).killsContainer(CONTAINER);
         oom.remove(CONTAINER);
         oom.ticks(5);
-        assertEquals(OomCause.CONTAINER_LIMIT, node.sampler.ooms().get(0).cause());
+        assertEquals(OomCause.CONTAINER_LIMIT, node.sampler.ooms().getFirst().cause());
         long limit = ticksBeforeTheKill == 0 ? Value.ABSENT : Long.parseLong(written);
-        assertEquals(limit, node.sampler.ooms().get(0).limitBytes());
+        assertEquals(limit, node.sampler.ooms().getFirst().limitBytes());
     }
 
     /** inotify does not report a controller that is added to the top slice, or a limit that the kernel changes. */
     @Test
     void rereadsFilesOfASlicePeriodically() throws IOException {
-        quiet();
+        startUnchangedContainer();
         node.write(OomNode.KUBEPODS, "cpu.weight", "100\n");
         node.shown();
-        overwrite(OomNode.KUBEPODS, "cpu.weight", '9');
+        overwriteFirstByte(OomNode.KUBEPODS, "cpu.weight", '9');
         node.clock.advanceNanos(Recheck.FIVE_MINUTES);
         long weight = node.sample(
-                model -> model.shownSlices().get(0).cgroup().sample().single(CgroupFile.CPU_WEIGHT));
+                model -> model.shownSlices().getFirst().cgroup().sample().single(CgroupFile.CPU_WEIGHT));
         assertEquals(900, weight);
     }
 
     /** Even with long ticks, the CPU usage of a container without a limit is read in time. */
     @Test
-    void cpuTimeWithoutALimitIsLookedAtInTime() {
-        withoutLimit();
+    void readsCpuTimeWithoutALimitInTime() {
+        addContainerWithoutCpuLimit();
         for (int i = 1; i <= 20; i++) {
             node.write(CONTAINER, "cpu.stat", "usage_usec " + 2_000_000 * i + "\n");
-            node.clock.advanceNanos(30 * TENTH);
-            node.tick(); // a second more
+            node.clock.advance(Duration.ofSeconds(3));
+            node.tick(); // moves the clock by one more second
         }
         assertEquals(0.5, node.only().history().coresNow(), 0.1);
     }
 
     /** Changes a file without an inotify event. */
-    private void overwrite(String cgroup, String file, char first) throws IOException {
+    private void overwriteFirstByte(String cgroup, String file, char first) throws IOException {
         Path path = node.cgroupfs.resolve(cgroup).resolve(file);
         try (FileChannel open = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             open.map(FileChannel.MapMode.READ_WRITE, 0, 1).put(0, (byte) first);
         }
     }
 
-    private void withoutLimit() {
+    private void addContainerWithoutCpuLimit() {
         node.cgroup(CONTAINER);
         node.init(CONTAINER, 200, "java");
         node.write(CONTAINER, "cpu.max", "max 100000\n");
@@ -182,11 +183,11 @@ class SparedReadsTest extends DiagnosedScenario {
         for (long total : new long[] {0, 0, 0, 1_000_000, 2_000_000, 2_000_000, 3_000_000}) {
             String text = "some total=" + total + "\nfull total=0\n";
             levels.forEach(level -> node.write(level, "memory.pressure", text));
-            node.clock.advanceNanos(150 * TENTH);
+            node.clock.advance(Duration.ofSeconds(15));
             long exported = node.sampler.sample(
                     SampledNode.CADVISOR,
                     model -> model.shownContainers()
-                            .get(0)
+                            .getFirst()
                             .cgroup()
                             .sample()
                             .pressure(CgroupFile.MEMORY_PRESSURE)
@@ -198,7 +199,7 @@ class SparedReadsTest extends DiagnosedScenario {
     /** Neither a tick nor a scrape of /metrics reads io.stat. */
     @Test
     void diskAccessIsReadOnlyForCadvisor() {
-        withoutLimit();
+        addContainerWithoutCpuLimit();
         long[] written = {0, 0, 0, 4_096, 4_096};
         for (int i = 0; i < written.length; i++) {
             String text = written[i] == 0 ? "" : "8:0 rbytes=0 wbytes=" + written[i] + " rios=0 wios=1\n";
@@ -210,7 +211,8 @@ class SparedReadsTest extends DiagnosedScenario {
             node.shown();
             assertEquals(i, node.readsOf(CONTAINER, "io.stat"));
             long found = node.sampler.sample(SampledNode.CADVISOR, model -> {
-                IoStat disks = model.shownContainers().get(0).cgroup().sample().ioStat();
+                IoStat disks =
+                        model.shownContainers().getFirst().cgroup().sample().ioStat();
                 return disks.size() == 0 ? Value.ABSENT : disks.value(0, IoStat.Key.WBYTES);
             });
             assertEquals(written[i] == 0 ? Value.ABSENT : written[i], found);
@@ -226,22 +228,22 @@ class SparedReadsTest extends DiagnosedScenario {
 
     @Test
     void skipsFilesThatNoMetricNeeds() {
-        withoutLimit();
+        addContainerWithoutCpuLimit();
         node.write(CONTAINER, "io.stat", "8:0 rbytes=0 wbytes=1 rios=0 wios=1\n");
         node.network(1, "dev", "  eth0: 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16\n");
         assertEquals(0, node.sampler.sample(NodeModel::shownInterfaces).size());
         assertEquals(0, node.readsOf(CONTAINER, "io.stat"));
 
-        node.clock.advanceNanos(20 * TENTH);
+        node.clock.advance(Duration.ofSeconds(2));
         assertEquals(1, interfaces());
         assertEquals(1, node.readsOf(CONTAINER, "io.stat"));
     }
 
     /** The kernel may lengthen a quota's period by itself, so cpu.max is read periodically. The other limits are not. */
     @Test
-    void limitsOfOneThatIsThrottledAreNotReadForThat() {
+    void throttlingRereadsOnlyTheCpuLimit() {
         assumeFalse(Boolean.getBoolean("kubepods.unwatched"));
-        withoutLimit();
+        addContainerWithoutCpuLimit();
         node.write(CONTAINER, "cpu.max", "10000 100000\n");
         node.ticks(5);
         node.shown();
@@ -268,7 +270,7 @@ class SparedReadsTest extends DiagnosedScenario {
         node.shown();
         node.reads.clear();
 
-        for (long pause : new long[] {150 * TENTH, 150 * TENTH, Recheck.FIVE_MINUTES}) {
+        for (long pause : new long[] {SECONDS.toNanos(15), SECONDS.toNanos(15), Recheck.FIVE_MINUTES}) {
             node.clock.advanceNanos(pause);
             node.sampler.sample(Set.of(Extra.SANDBOX_MEMORY), model -> model);
             assertEquals(pause == Recheck.FIVE_MINUTES ? 1 : 0, node.readsOf(CONTAINER, "memory.stat"));
@@ -278,7 +280,7 @@ class SparedReadsTest extends DiagnosedScenario {
     /** Scrapes come every 15 s, and the history needs a value every 10 s. */
     @Test
     void scrapesServeTheMemoryHistory() {
-        withoutLimit();
+        addContainerWithoutCpuLimit();
         node.write(CONTAINER, "memory.current", "1000\n");
         node.write(CONTAINER, "memory.stat", "active_file 0\ninactive_file 0\n");
         node.shown();
@@ -286,7 +288,7 @@ class SparedReadsTest extends DiagnosedScenario {
         for (int second = 1; second <= 10 * 15; second++) {
             node.tick();
             if (second % 15 == 0) {
-                node.sampler.sample(model -> 0);
+                node.sampler.sample(_ -> 0);
             }
         }
         assertEquals(10, node.readsOf(CONTAINER, "memory.stat"));
@@ -299,8 +301,8 @@ class SparedReadsTest extends DiagnosedScenario {
     @Test
     void localEventsAreNotReadAgainWithoutNewEvents() {
         assumeFalse(Boolean.getBoolean("kubepods.unwatched"));
-        quiet();
-        oom.ownLimit(CONTAINER, 1);
+        startUnchangedContainer();
+        oom.killAtOwnLimit(CONTAINER);
         oom.ticks(20);
         node.reads.clear();
         oom.ticks(60);
@@ -309,7 +311,7 @@ class SparedReadsTest extends DiagnosedScenario {
 
     @Test
     void aQuotaThatCouldNotBeReadWhenItWasWritten() {
-        withoutLimit();
+        addContainerWithoutCpuLimit();
         node.ticks(12);
         node.write(CONTAINER, "cpu.max", "10000 100000\n");
         node.unreadable = CONTAINER;

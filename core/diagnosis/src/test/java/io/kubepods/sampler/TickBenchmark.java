@@ -80,11 +80,11 @@ public class TickBenchmark {
                 real -> (file, offset, into) -> file.name().equals("cpu.stat")
                         ? copy(cpuStats[ticks % cpuStats.length], real.read(file, offset, into), into)
                         : real.read(file, offset, into);
-        KernelFiles memory = (file, offset, into) -> file.name().equals("cpu.stat")
+        KernelFiles memory = (file, _, into) -> file.name().equals("cpu.stat")
                 ? copy(cpuStats[ticks % cpuStats.length], 0, into)
                 : copy(memoryEvents, 0, into);
         sampler = node.samplerBuilder().files(throttled).build(PodSource.NONE);
-        ofMemory = node.samplerBuilder().files(real -> memory).build(PodSource.NONE);
+        ofMemory = node.samplerBuilder().files(_ -> memory).build(PodSource.NONE);
     }
 
     private void write(String path) {

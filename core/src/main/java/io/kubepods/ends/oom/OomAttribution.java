@@ -182,7 +182,8 @@ final class OomAttribution {
     private void assignToLoggedPods(CgroupOomCounters slice, UnexplainedEvents unexplained) {
         groupBy(history.reports(), Report::podUid).forEach((uid, reports) -> {
             CgroupOomCounters child = findChild(slice, each -> each.pod != null && each.pod.uid.equals(uid));
-            if (unexplained.kills() > 0 && (child == null ? happenedIn(slice, reports.get(0)) : child.isRemoved())) {
+            if (unexplained.kills() > 0
+                    && (child == null ? happenedIn(slice, reports.getFirst()) : child.isRemoved())) {
                 assignReports(reports, child == null ? cgroups.addNeverRead(slice, "pod" + uid) : child, unexplained);
             }
         });

@@ -24,7 +24,6 @@ public enum OomCause {
     }
 
     /** Returns the value of the {@code cause} label. */
-    /** Returns the value of the {@code cause} label. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -11,7 +11,7 @@ final class OomCounter {
     private long previous;
     private long recorded;
 
-    /** The events of forgotten children. The kernel keeps them in this cgroup's counter. */
+    /** The events of forgotten children, which are child cgroups that the agent does not track. The kernel keeps them in this cgroup's counter. */
     private long forgotten;
 
     private long beforeRecentTicks;
@@ -98,7 +98,7 @@ final class OomCounter {
         return ticksSinceRise;
     }
 
-    /** Returns the value before the recent ticks, whose OOM events may still be needed as a cause. */
+    /** Returns the value before the recent ticks. An OOM event in those ticks may still explain a kill that is counted late. */
     long beforeRecentTicks() {
         return hasRisenRecently() ? beforeRecentTicks : current;
     }

@@ -98,7 +98,7 @@ final class Examiner {
     private void linkSuspect(Exit exit, Termination kill) {
         boolean isSuspect = log.ofPod(exit.pod.uid())
                 .anyMatch(end -> end.isSuspectedOom()
-                        && end.containers().get(0).containerId().equals(exit.id));
+                        && end.containers().getFirst().containerId().equals(exit.id));
         if (isSuspect) {
             recorder.record(kill.toBuilder().kill(KillState.HAS_SUSPECT));
         }

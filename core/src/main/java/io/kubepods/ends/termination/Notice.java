@@ -17,7 +17,7 @@ final class Notice {
 
     /** Returns false to be called again in the next tick; null after that. */
     @Nullable
-    Predicate<Notice> examination = notice -> false;
+    Predicate<Notice> examination = _ -> false;
 
     Notice(long tick, long nanos) {
         firstTick = tick;

@@ -46,7 +46,7 @@ final class Recorder {
         if (plain.id() != null) {
             unreported.replaceAll(each -> Objects.equals(each.id(), end.id()) ? end : each);
         } else if (isRecent || end.isCountedKill()) {
-            unreported.add(0, end);
+            unreported.addFirst(end);
             droppedUnreported +=
                     FAIR.trim(unreported, TerminationLog.MAX_RECORDS).size();
         }

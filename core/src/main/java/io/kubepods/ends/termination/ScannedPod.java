@@ -153,7 +153,7 @@ final class ScannedPod {
     /** Returns the instances whose end waits for its record, by container id. */
     Map<String, Pod.Container> unrecorded() {
         Map<String, Pod.Container> exits = new HashMap<>();
-        instances.forEach((id, instance) -> exits.compute(id, (key, none) -> instance.unrecorded));
+        instances.forEach((id, instance) -> exits.compute(id, (_, _) -> instance.unrecorded));
         return exits;
     }
 

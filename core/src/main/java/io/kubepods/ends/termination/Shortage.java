@@ -44,7 +44,7 @@ public record Shortage(
         /** The replicas of a workload count together. */
         static Use sum(String workload, List<Use> replicas) {
             return replicas.size() == 1
-                    ? replicas.get(0)
+                    ? replicas.getFirst()
                     : new Use(
                             workload,
                             replicas.stream().mapToLong(Use::workingSetBytes).sum(),

@@ -60,7 +60,7 @@ final class StoppedPod {
         Map<String, String> names = observations.containersSince(pod.uid(), earliest());
         pod.containers()
                 .forEach((id, container) ->
-                        names.compute(id, (key, name) -> mayHaveStopped(container) ? container.name() : null));
+                        names.compute(id, (_, _) -> mayHaveStopped(container) ? container.name() : null));
         Map<String, String> ids = new TreeMap<>();
         names.forEach((id, name) -> ids.merge(name, id, BinaryOperator.maxBy(Comparator.comparing(this::end))));
         if (pod.info().spec().containers().stream().anyMatch(each -> ids.containsKey(each.name()))) {

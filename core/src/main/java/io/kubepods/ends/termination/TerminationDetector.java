@@ -98,7 +98,7 @@ final class TerminationDetector {
 
     /** Stops waiting for the ends of deleted pods, which the next agent may not get to see. */
     void finish(OomHistory ooms) {
-        scanned.deleted().forEach(known -> noticeUnrecorded(known, id -> true, ooms));
+        scanned.deleted().forEach(known -> noticeUnrecorded(known, _ -> true, ooms));
         waiting.forEach(notice -> notice.isLastChance = true);
         examineNotices();
     }

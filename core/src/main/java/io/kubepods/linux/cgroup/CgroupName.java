@@ -19,9 +19,8 @@ import org.jspecify.annotations.Nullable;
  *       cri-containerd-ID.scope         CONTAINER
  * </pre>
  *
- * <p>Knows the levels of a kubepods tree as the kubelet's
- * systemd and cgroupfs drivers name them (pkg/kubelet/cm/cgroup_manager_linux.go), and containers as containerd, CRI-O, cri-dockerd and
- * Kata name them. A tree may have any depth and prefix: it begins at a directory called {@code kubepods}, {@code kubepods.slice} or
+ * <p>The kubelet's systemd or cgroupfs driver names the slices and pods (pkg/kubelet/cm/cgroup_manager_linux.go). The runtime names the
+ * containers: containerd, CRI-O, cri-dockerd or Kata. A tree may have any depth and prefix. It begins at a directory called {@code kubepods}, {@code kubepods.slice} or
  * {@code …-kubepods.slice}.
  *
  * @param qos the QoS class of a QoS slice, pod or container; null for others
@@ -123,7 +122,7 @@ public record CgroupName(
      * container.
      */
     public static CgroupName ofPath(String path) {
-        return walk(path, below -> true);
+        return walk(path, _ -> true);
     }
 
     /**

@@ -152,7 +152,7 @@ public final class CgroupReader {
         }
         value.markMissing();
         if (hasSetting(cgroup.sample(), which) && !exists(cgroup, now)) {
-            return Outcome.MISSING; // keeps the value, because the last limits of a deleted cgroup explain its end
+            return Outcome.MISSING; // keeps the value, because a deleted cgroup's last limits explain its kill
         }
         value.clear();
         if (errno == Errno.ENOENT && which.rereadWhen == CgroupFile.RereadWhen.WRITTEN) {
@@ -280,7 +280,7 @@ public final class CgroupReader {
         long begin = System.nanoTime();
         int length = files.read(file, 0, text);
         if (length == -Errno.ENODEV) {
-            length = files.read(file, 0, text);
+            length = files.read(file, 0, text); // opens the file again
         }
         while (length == -Errno.EFBIG && which == CgroupFile.IO_STAT && text.length < MAX_TEXT_BYTES) {
             text = new byte[2 * text.length];

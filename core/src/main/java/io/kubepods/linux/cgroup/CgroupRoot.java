@@ -66,7 +66,7 @@ public final class CgroupRoot {
     private static String fileSystemType(Path path) {
         try {
             return Files.getFileStore(path).type();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "unknown";
         }
     }
@@ -84,7 +84,7 @@ public final class CgroupRoot {
         try {
             return Arrays.asList(Files.readString(controllers).strip().split(" ", -1))
                     .contains(name);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return true; // unknown; later reads will report the error
         }
     }
@@ -112,7 +112,7 @@ public final class CgroupRoot {
                         mounts.filter(mount -> mount.contains(" cgroup2 ")).collect(Collectors.joining("\n"));
                 return new MountOptions(
                         ofCgroups.contains("memory_localevents"), ofCgroups.contains("memory_recursiveprot"));
-            } catch (IOException | UncheckedIOException e) {
+            } catch (IOException | UncheckedIOException _) {
                 return new MountOptions(false, false);
             }
         }

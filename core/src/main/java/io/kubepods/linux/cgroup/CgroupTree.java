@@ -181,7 +181,7 @@ public final class CgroupTree {
                 known.add(parent, found.get(i), name);
             }
         }
-        // Recorded last, because each added child has looked up whether it was left out before.
+        // This comes last, because known.add() needs the old record of the children that were left out.
         overload.recordLeftOut(parent, listing, abandonedIds, beyondHeap);
     }
 
@@ -222,8 +222,8 @@ public final class CgroupTree {
     }
 
     /**
-     * Parses the name of a subdirectory. One called kubepods is no tree if it has children, but no QoS slice or pod. With
-     * {@code --cgroup-root=/kubepods}, the kubelet's tree is {@code /kubepods/kubepods}.
+     * Parses the name of a subdirectory. A directory called kubepods is a tree only if it is empty, or contains a QoS slice or a pod. That
+     * matters with {@code --cgroup-root=/kubepods}, because the kubelet's tree is then {@code /kubepods/kubepods}.
      */
     private CgroupName nameOf(Cgroup parent, String directory) {
         CgroupName name = parent.name().child(directory);
@@ -231,7 +231,7 @@ public final class CgroupTree {
             return name;
         }
         Set<Role> below = EnumSet.noneOf(Role.class);
-        directories.list(parent.directory().passing(directory), (inode, names, from, to) -> {
+        directories.list(parent.directory().passing(directory), (_, names, from, to) -> {
             String child = new String(names, from, to - from, StandardCharsets.UTF_8);
             below.add(name.child(child).role());
         });

@@ -81,7 +81,8 @@ public final class CgroupWatches implements Inotify.Change {
     /** Processes the changes since the last call. Returns true if cgroups may have been created or deleted. */
     boolean refresh() {
         hasTreeChanged = false;
-        if (watches != null && !watches.read(this)) {
+        boolean hasLostEvents = watches != null && !watches.read(this);
+        if (hasLostEvents) {
             hasTreeChanged = true;
             for (Cgroup cgroup : watched.values()) {
                 cgroup.markStale();

@@ -136,7 +136,7 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
     /** The keys of one kind of file, shared by all cgroups. A key is the ordinal of the enum's constant. */
     public static final class Keys<K extends Enum<K>> {
         final byte[][] names;
-        /** The key that came last after each key; at index 0 the first key of the file. */
+        /** The learned order: at index 0 the file's first key, and at index k + 1 the key that follows key k. */
         private final int[] following;
         /** The index of each key's value; {@link #NOT_STORED} for a key whose value nothing needs. */
         private final int[] slots;
@@ -144,7 +144,7 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
         private final int stored;
 
         public Keys(Class<K> keys) {
-            this(keys, key -> true);
+            this(keys, _ -> true);
         }
 
         Keys(Class<K> keys, Predicate<K> isStored) {

@@ -18,9 +18,8 @@ public final class HeapCapacity {
     private static final long WITHOUT_PODS = 11_000_000;
 
     /**
-     * Heap for each pod or container, in bytes. An exported one takes 11,000, of which 1,000 can be freed if the heap is full (measured as
-     * live heap with 250 and 1,000 pods of four containers, JDK 17). A container's history adds 3,500, and its floor, limits,
-     * runtime and alerts an estimated 1,500. The rest is for new names and for the values of a scrape.
+     * The budget of heap for each pod or container, in bytes. It covers the samples and labels, the history, the diagnosis' state and
+     * the values of a scrape. SmallHeapTest checks that a full node fits.
      */
     private static final long EACH = 17_400;
 

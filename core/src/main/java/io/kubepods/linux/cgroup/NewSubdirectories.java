@@ -11,8 +11,10 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares a listing with the known children of a cgroup, and keeps the subdirectories that are new. If there are too many below a pod or container, only the oldest are kept:
- * a pod's containers are created before a process in them can create ten thousand cgroups beside them.
+ * Compares a listing with the known children of a cgroup, and keeps the subdirectories that are new.
+ *
+ * <p>A process in a pod can create ten thousand cgroups. If a pod or container has too many, only the oldest are kept, because the pod's
+ * containers were created first. An older cgroup has a lower inode.
  */
 final class NewSubdirectories implements KernelDirectories.Subdirectory {
     /** The highest number of cgroups that are read directly below a pod or container. Pods have a handful of containers. */
@@ -38,7 +40,10 @@ final class NewSubdirectories implements KernelDirectories.Subdirectory {
     /** The index of the known child that is expected next. The order rarely changes. */
     private int next;
 
+    /** How many new subdirectories may be kept. */
     private int room;
+
+    /** The index of the youngest one in {@link #found}, once that list is full. */
     private int youngest;
 
     NewSubdirectories(KernelDirectories directories) {
@@ -51,7 +56,7 @@ final class NewSubdirectories implements KernelDirectories.Subdirectory {
     }
 
     int readWithAbandoned(Cgroup cgroup) {
-        return read(cgroup, true);
+        return read(cgroup, /* withAbandoned= */ true);
     }
 
     private int read(Cgroup cgroup, boolean withAbandoned) {

@@ -38,7 +38,7 @@ public final class ErrorCounts {
      * @param now {@link System#nanoTime()}
      */
     public synchronized void count(String file, String problem, Object path, long now) {
-        Seen errors = seen.computeIfAbsent(new Kind(file, problem), kind -> new Seen());
+        Seen errors = seen.computeIfAbsent(new Kind(file, problem), _ -> new Seen());
         errors.count++;
         if (errors.logged.isDue(now)) {
             log.warn(

@@ -59,7 +59,7 @@ public final class KernelLogDevice implements KernelLog {
             return isKmsg
                     ? Optional.empty()
                     : Optional.of(path + " is not the kernel log (character device 1:11), so it is ignored.");
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.of(reason(path, Errno.ENOENT));
         } catch (IOException | UnsupportedOperationException e) {
             return Optional.of(path + " cannot be accessed (" + e + ").");

@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * Reads files and directories through the C library, with descriptors that stay open.
  *
- * <p>On an open descriptor, each {@code pread} at offset 0 returns the current content. That is four to ten times cheaper than opening the
- * file again: a cpu.stat takes 0.7 instead of 3.3 µs, and nothing is allocated (JNA 5.19, JDK 17, kernel 6.18).
+ * <p>On an open descriptor, each {@code pread} at offset 0 returns the current content. That is cheaper than opening the
+ * file again, and allocates nothing. CostBenchmark compares both ways.
  *
  * <p>Each descriptor that was read costs 4.7 KB of kernel memory, charged to the agent's own memory limit, because the kernel keeps a page
  * of text for it (10,000 open descriptors of a cpu.stat: Slab +47 MB). So the number of open files is limited by {@code RLIMIT_NOFILE} and
@@ -39,6 +39,14 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
     private static final int ENTRY_LENGTH = 16;
     private static final int ENTRY_TYPE = 18;
     private static final int ENTRY_NAME = 19;
+
+    // Values of that type (dirent.h).
+    private static final int DT_UNKNOWN = 0;
+    private static final int DT_DIR = 4;
+
+    // Offsets in struct statx.
+    private static final int STATX_INODE_OFFSET = 32;
+    private static final int STATX_SIZE_OFFSET = 40;
 
     private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER).order(ByteOrder.nativeOrder());
     private long address = Pointer.nativeValue(Native.getDirectBufferPointer(buffer));
@@ -137,15 +145,14 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
 
     /** Returns the file's inode without opening it, or the negative errno. */
     public long inode(KernelFile file) {
-        return stat(file, Libc.STATX_INO, 32);
+        return stat(file, Libc.STATX_INO, STATX_INODE_OFFSET);
     }
 
     /** Returns the file's size without opening it, or the negative errno. */
     public long size(KernelFile file) {
-        return stat(file, Libc.STATX_SIZE, 40);
+        return stat(file, Libc.STATX_SIZE, STATX_SIZE_OFFSET);
     }
 
-    /** @param offset of the field in struct statx */
     private long stat(KernelFile file, int mask, int offset) {
         KernelDirectory directory = file.directory;
         int bound = bind(directory);
@@ -164,7 +171,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
         if (descriptor < 0) {
             return descriptor;
         }
-        long count = -2;
+        long count = -2; // for "." and ".."
         long length = 0;
         while (count <= max && (length = Libc.getdents64(descriptor, address, BUFFER)) > 0) {
             for (int at = 0; at < length; at += buffer.getShort(at + ENTRY_LENGTH) & 0xffff) {
@@ -279,8 +286,6 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
     }
 
     private int listEntries(int descriptor, Subdirectory each) {
-        final int typeDirectory = 4;
-        final int typeUnknown = 0;
         while (true) {
             long length = Libc.getdents64(descriptor, address, BUFFER);
             if (length <= 0) {
@@ -290,7 +295,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
             for (int at = 0; at < length; ) {
                 int type = entries[at + ENTRY_TYPE];
                 int name = at + ENTRY_NAME;
-                if ((type == typeDirectory || type == typeUnknown) && !isDotOrDotDot(name)) {
+                if ((type == DT_DIR || type == DT_UNKNOWN) && !isDotOrDotDot(name)) {
                     int end = name;
                     while (entries[end] != 0) {
                         end++;
@@ -306,7 +311,7 @@ public final class PosixFiles implements KernelFiles, KernelDirectories {
         return entries[name] == '.' && (entries[name + 1] == 0 || (entries[name + 1] == '.' && entries[name + 2] == 0));
     }
 
-    /** The path of a file, terminated like its directory's path and its name. */
+    /** Returns directory/name in a reused buffer. Both arguments end with a zero byte, and so does the result. */
     private byte[] joined(byte[] directory, byte[] name) {
         int length = directory.length + name.length;
         if (path.length < length) {

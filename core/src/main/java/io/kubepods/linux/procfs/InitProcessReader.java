@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The getters report what these calls have noticed.
  *
  * <p>The first process has number 1 in its pid namespace. If the containers of the pod share a namespace, there is no such process. Then
- * it is the one whose parent is outside the container (the runtime's shim, or conmon); if there are several, the first in cgroup.procs.
+ * it is the first process in cgroup.procs whose parent is outside the container, such as the runtime's shim or conmon.
  * The kernel lists processes in the order in which they joined the cgroup (css_set_move_task, Linux 6.12).
  */
 public final class InitProcessReader {
@@ -146,7 +146,7 @@ public final class InitProcessReader {
         return false;
     }
 
-    /** Searches the first 64 processes of a container. The result has no name and no open files. */
+    /** Searches the first 64 processes of a container. The result has no name, and keeps no descriptor open. */
     public @Nullable InitProcess findAny(Cgroup cgroup, Predicate<InitProcess> isWanted, long now) {
         readPids(cgroup, now);
         for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {

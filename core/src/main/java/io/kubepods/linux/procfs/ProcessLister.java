@@ -72,7 +72,7 @@ final class ProcessLister {
         found.add(top);
         for (int i = 0; i < found.size() && found.size() < MAX_CGROUPS; i++) {
             KernelDirectory above = found.get(i);
-            directories.list(above, (inode, names, from, to) -> {
+            directories.list(above, (_, names, from, to) -> {
                 if (found.size() < MAX_CGROUPS) {
                     found.add(above.passing(new String(names, from, to - from, StandardCharsets.UTF_8)));
                 }

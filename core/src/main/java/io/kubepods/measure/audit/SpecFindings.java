@@ -16,7 +16,7 @@ public final class SpecFindings {
     /** Smaller numbers of megabytes are not taken for mistyped mebibytes, even if they are powers of two. */
     private static final long MIN_ROUND_MEGABYTES = 64;
 
-    private static final long LEAST_MILLIS = 10;
+    private static final long MIN_CPU_LIMIT_MILLIS = 10;
     private static final long MILLIS_PER_CORE = 1_000;
 
     private SpecFindings() {}
@@ -28,7 +28,7 @@ public final class SpecFindings {
             return found; // requests are still the old ones, limits are already the new ones
         }
         long millis = container.limits().cpuMillis();
-        if (millis > 0 && millis < LEAST_MILLIS) {
+        if (millis > 0 && millis < MIN_CPU_LIMIT_MILLIS) {
             found.add(Finding.CPU_LIMIT_BELOW_10M);
         }
         if (millis > MILLIS_PER_CORE && millis % MILLIS_PER_CORE != 0) {
@@ -55,8 +55,8 @@ public final class SpecFindings {
         if (limit <= 0 || limit % MEGA != 0 || limit % MEBI == 0) {
             return false;
         }
-        boolean isAskedInMebibytes = request > 0 && request % MEBI == 0;
-        return isRound(limit) || isRound(request) || isAskedInMebibytes;
+        boolean isRequestInMebibytes = request > 0 && request % MEBI == 0;
+        return isRound(limit) || isRound(request) || isRequestInMebibytes;
     }
 
     /** True for 128M, 192M, 512M: a power of two, or three times one. False for 8G, which may be meant as it is. */
@@ -68,7 +68,7 @@ public final class SpecFindings {
 
     /** True if only this container keeps the pod from being Guaranteed. The first container does not count as a sidecar. */
     private static boolean demotes(PodSpec pod, ContainerSpec container) {
-        return !container.equals(pod.containers().get(0))
+        return !container.equals(pod.containers().getFirst())
                 && !isGuaranteed(container)
                 && pod.allContainers().allMatch(other -> other.equals(container) || isGuaranteed(other));
     }
@@ -78,7 +78,7 @@ public final class SpecFindings {
         return saysNothingOfCpu(container)
                 && pod.allContainers()
                         .allMatch(each ->
-                                equal(each, false, true) && (saysNothingOfCpu(each) || equal(each, true, false)));
+                                hasGuaranteedMemory(each) && (saysNothingOfCpu(each) || hasGuaranteedCpu(each)));
     }
 
     private static boolean saysNothingOfCpu(ContainerSpec container) {
@@ -87,11 +87,19 @@ public final class SpecFindings {
     }
 
     private static boolean isGuaranteed(ContainerSpec container) {
-        return equal(container, true, true);
+        return requestsEqualLimits(container, /* cpu= */ true, /* memory= */ true);
+    }
+
+    private static boolean hasGuaranteedCpu(ContainerSpec container) {
+        return requestsEqualLimits(container, /* cpu= */ true, /* memory= */ false);
+    }
+
+    private static boolean hasGuaranteedMemory(ContainerSpec container) {
+        return requestsEqualLimits(container, /* cpu= */ false, /* memory= */ true);
     }
 
     /** True if the container has limits and its requests equal them. A missing request defaults to the limit. */
-    private static boolean equal(ContainerSpec container, boolean cpu, boolean memory) {
+    private static boolean requestsEqualLimits(ContainerSpec container, boolean cpu, boolean memory) {
         ResourceAmounts limits = container.resources().limits();
         ResourceAmounts requests = limits.replacedBy(container.resources().requests());
         return (!cpu || limits.hasCpu())

@@ -67,7 +67,7 @@ public final class OomHandlers {
     public void readMark(Cgroup cgroup) {
         String id = cgroup.name().containerId();
         if (id != null && values.files().hasAttribute(cgroup.directory(), OOMD_MARK) && !hasOomdKilled(id)) {
-            marks.add(0, new Mark(Objects.requireNonNull(cgroup.name().podUid()), id));
+            marks.addFirst(new Mark(Objects.requireNonNull(cgroup.name().podUid()), id));
             FAIR.trim(marks, MAX_MARKS);
         }
     }

@@ -59,11 +59,11 @@ final class Slices {
             boolean own = slice == ownTree || slice.parent() == ownTree;
             String label = own ? label(slice) : slice.path();
             label = byLabel.containsKey(label) ? slice.path() : label;
-            Audit audit = audits.computeIfAbsent(slice, key -> new Audit(CONFIRMED_AFTER_NANOS));
+            Audit audit = audits.computeIfAbsent(slice, _ -> new Audit(CONFIRMED_AFTER_NANOS));
             byLabel.put(label, new SliceState(slice, label, audit));
         }
-        List<SliceState> now = List.copyOf(byLabel.values());
-        shown = now.equals(shown) ? shown : now;
+        List<SliceState> current = List.copyOf(byLabel.values());
+        shown = current.equals(shown) ? shown : current;
     }
 
     /**
@@ -74,11 +74,11 @@ final class Slices {
      */
     private @Nullable Cgroup findOwnTree(Predicate<String> isNamed) {
         Comparator<Cgroup> byNamed = Comparator.comparingInt(tree -> containersBelow(tree, isNamed));
-        Comparator<Cgroup> byContainers = Comparator.comparingInt(tree -> containersBelow(tree, uid -> true));
+        Comparator<Cgroup> byContainers = Comparator.comparingInt(tree -> containersBelow(tree, _ -> true));
         return all.stream()
                 .filter(slice -> slice.role() == CgroupName.Role.KUBEPODS)
                 .min(byNamed.reversed()
-                        .thenComparing(tree -> tree != ownTree || containersBelow(tree, uid -> true) == 0)
+                        .thenComparing(tree -> tree != ownTree || containersBelow(tree, _ -> true) == 0)
                         .thenComparing(byContainers.reversed())
                         .thenComparingInt(tree -> tree.path().split("/", -1).length)
                         .thenComparing(Cgroup::path))

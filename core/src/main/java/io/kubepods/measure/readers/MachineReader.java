@@ -66,7 +66,7 @@ final class MachineReader {
     String kernel() {
         try {
             return Files.readString(procfs.resolve("sys/kernel/osrelease")).strip();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return ""; // only shown, never used
         }
     }

@@ -28,7 +28,7 @@ public record DelayedMinutes(List<Double> minutes, double threshold) {
     /** A rare delay is over when it has stayed away for twice its usual gap. */
     private boolean isLongButRare() {
         List<Integer> ages = longDelays();
-        return ages.size() >= RARE_OCCURRENCES && ages.get(0) <= 2 * span(ages) / (ages.size() - 1);
+        return ages.size() >= RARE_OCCURRENCES && ages.getFirst() <= 2 * span(ages) / (ages.size() - 1);
     }
 
     /** The time from the first delay to the latest. Call only if it {@link #recurs}. */
@@ -64,6 +64,6 @@ public record DelayedMinutes(List<Double> minutes, double threshold) {
     }
 
     private static int span(List<Integer> ages) {
-        return ages.getLast() - ages.get(0);
+        return ages.getLast() - ages.getFirst();
     }
 }

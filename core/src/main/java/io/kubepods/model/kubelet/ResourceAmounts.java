@@ -45,7 +45,7 @@ public record ResourceAmounts(
 
     /** Returns the other's amounts. Keeps this amount of a resource that the other lacks. */
     public ResourceAmounts replacedBy(ResourceAmounts other) {
-        return combined(other, (own, others) -> others);
+        return combined(other, (_, others) -> others);
     }
 
     /** Adds the other's amounts only to those that are greater than zero here. */

@@ -68,7 +68,7 @@ public record SavedPod(
                 .resources(memory == null ? null : memory.toResources())
                 .build()
                 .ending();
-        String onlyContainer = initContainers.isEmpty() && containers.size() == 1 ? containers.get(0).name : "";
+        String onlyContainer = initContainers.isEmpty() && containers.size() == 1 ? containers.getFirst().name : "";
         Pod.Info info =
                 new Pod.Info("", onlyContainer, true, null, PodResources.of(spec), spec, true, workload, labels);
         return new Pod(

@@ -21,7 +21,7 @@ public final class CacheOptions {
     public static Map<Option, Double> of(List<String> words, boolean isMemcached) {
         Matcher option = (isMemcached ? MEMCACHED : REDIS)
                 .matcher(String.join(" ", words).toLowerCase(Locale.ROOT));
-        MatchResult last = option.results().reduce((first, second) -> second).orElse(null);
+        MatchResult last = option.results().reduce((_, second) -> second).orElse(null);
         if (last == null || last.group(1).equals(OptionParser.HIDDEN)) {
             return Map.of();
         }

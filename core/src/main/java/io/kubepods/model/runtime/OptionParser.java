@@ -45,7 +45,7 @@ public final class OptionParser {
 
     /** Returns null unless the first word is the program java or node. */
     public static @Nullable Map<Option, Double> ofCommandLine(List<String> words) {
-        return words.isEmpty() || !isRuntime(words.get(0)) ? null : ofArguments(words.subList(1, words.size()));
+        return words.isEmpty() || !isRuntime(words.getFirst()) ? null : ofArguments(words.subList(1, words.size()));
     }
 
     public static boolean isRuntime(String program) {

@@ -80,8 +80,8 @@ public final class RuntimeState {
                 .map(each -> new ProcessOptions(runtime, spec, limitBytes, each).facts(true, threads))
                 .sorted(Comparator.comparingLong(RuntimeState::provenBytes).reversed())
                 .toList();
-        return all.size() == 1 || standsForAll(all.get(0), all.subList(1, all.size()), limitBytes)
-                ? all.get(0)
+        return all.size() == 1 || standsForAll(all.getFirst(), all.subList(1, all.size()), limitBytes)
+                ? all.getFirst()
                 : RuntimeFacts.ofSeveral(runtime, threads);
     }
 

@@ -12,14 +12,12 @@ import org.junit.jupiter.api.Test;
 
 /** Kills from before the agent's start are counted, but without an incident. */
 class OomBeforeStartTest extends NodeScenario {
-    private static final String MEBI_20 = "20971520";
-
     @Test
     void killsBeforeStartAddUpToThePodsCount() {
-        oom.container(1, 1, "max", MEBI_20);
-        oom.container(1, 2, "max", MEBI_20);
-        oom.ownLimit(containerPath(1, 1), 2);
-        oom.ownLimit(containerPath(1, 2), 1);
+        oom.container(1, 1);
+        oom.container(1, 2);
+        oom.killAtOwnLimit(containerPath(1, 1), /* processes= */ 2);
+        oom.killAtOwnLimit(containerPath(1, 2));
         oom.remove(containerPath(1, 2));
         node.name(uid(1), "shop-0", Map.of(id(1), "api"));
         oom.settle();
@@ -29,7 +27,7 @@ class OomBeforeStartTest extends NodeScenario {
     /** A Kata sandbox has its own limits, so its processes may be killed. */
     @Test
     void killsInASandboxBelongToThePod() {
-        oom.container(1, 1, "max", MEBI_20);
+        oom.container(1, 1);
         oom.kata(1, 9);
         oom.victims(podPath(1) + "/kata_" + id(9), 2);
         node.name(uid(1), "shop-0", Map.of(id(1), "api"));
@@ -47,7 +45,7 @@ class OomBeforeStartTest extends NodeScenario {
         assertEquals(
                 Map.of("shop-0/api", "0", "shop-0/log", "1", "shop-0", "2", "burstable", "3", "kubepods", "3"),
                 oom.shown());
-        oom.ownLimit(containerPath(1, 1), 3);
+        oom.killAtOwnLimit(containerPath(1, 1), /* processes= */ 3);
         oom.settle();
         assertEquals("4 container_limit=1", oom.shown("shop-0/api"));
         assertEquals("2", oom.shown("shop-0"));
@@ -61,7 +59,7 @@ class OomBeforeStartTest extends NodeScenario {
         assertEquals(
                 Map.of("shop-0/api", "2", "shop-0/log", "1", "shop-0", "0", "burstable", "3", "kubepods", "3"),
                 oom.shown());
-        oom.ownLimit(containerPath(1, 1), 3);
+        oom.killAtOwnLimit(containerPath(1, 1), /* processes= */ 3);
         oom.settle();
         assertEquals("6 container_limit=1", oom.shown("shop-0/api"));
         assertEquals("0", oom.shown("shop-0"));
@@ -70,10 +68,10 @@ class OomBeforeStartTest extends NodeScenario {
 
     /** Two kills in one container, one in the other. */
     private void killInTwoContainers() {
-        oom.container(1, 1, "max", MEBI_20);
-        oom.container(1, 2, "max", MEBI_20);
+        oom.container(1, 1);
+        oom.container(1, 2);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log"));
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.killAtOwnLimit(containerPath(1, 1));
         oom.victims(containerPath(1, 2), 1);
     }
 }

@@ -30,7 +30,7 @@ class OomCrashLoopTest extends NodeScenario {
         Set<String> series = oom.shown().keySet();
         long heap = 0;
         for (int i = 1; i <= SECONDS; i++) {
-            oom.ownLimit(containerPath(1, i), 1);
+            oom.killAtOwnLimit(containerPath(1, i));
             oom.remove(containerPath(1, i));
             oom.container(1, i + 1, "max", LIMIT);
             node.name(uid(1), "shop-0", Map.of(id(i), "api~", id(i + 1), "api"));

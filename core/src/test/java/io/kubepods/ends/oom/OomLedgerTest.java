@@ -27,7 +27,7 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void exportsZeroForEachContainer() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         assertEquals(
                 Map.of("shop-0/api", "0", "shop-0/log", "0", "shop-0", "0", "burstable", "0", "kubepods", "0"),
                 oom.shown());
@@ -36,9 +36,9 @@ class OomLedgerTest extends NodeScenario {
     /** The pod's counters show the kills before the container's. */
     @Test
     void countsKillsOfATemporarilyUnreadableContainer() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         node.unreadable = containerPath(1, 1);
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.killAtOwnLimit(containerPath(1, 1));
         oom.ticks(10);
         assertEquals("2", oom.shown("kubepods"));
         node.unreadable = "";
@@ -49,9 +49,9 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void countsKillsOfAContainerRemovedWhileUnreadable() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         node.unreadable = containerPath(1, 1);
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.killAtOwnLimit(containerPath(1, 1));
         oom.ticks(10);
         oom.remove(containerPath(1, 1));
         oom.settle();
@@ -61,8 +61,8 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void containerLimit() {
-        oom.twoContainers(MEBI_40);
-        oom.ownLimit(containerPath(1, 1), 3);
+        oom.twoContainersWithPodLimit(MEBI_40);
+        oom.killAtOwnLimit(containerPath(1, 1), /* processes= */ 3);
         oom.settle();
         assertEquals(
                 Map.of(
@@ -76,8 +76,8 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void podLimit() {
-        oom.twoContainers("30000000");
-        oom.oom(podPath(1), containerPath(1, 2), 1, true);
+        oom.twoContainersWithPodLimit("30000000");
+        oom.atLimitOf(podPath(1)).killsContainer(containerPath(1, 2));
         oom.settle();
         assertEquals("2 pod_limit=1", oom.shown("shop-0/log"));
         assertEquals("0", oom.shown("shop-0/api"));
@@ -86,7 +86,7 @@ class OomLedgerTest extends NodeScenario {
     /** The counts are from Linux 6.12. */
     @Test
     void anOomThatKillsTheWholePodCountsOnce() {
-        oom.twoContainers("30000000");
+        oom.twoContainersWithPodLimit("30000000");
         node.write(podPath(1), "memory.oom.group", "1\n");
         oom.tick();
         oom.ooms(podPath(1), 1);
@@ -109,15 +109,15 @@ class OomLedgerTest extends NodeScenario {
     /** The kernel counts an OOM in memory.events of all cgroups above, and in memory.events.local only where the limit was hit. */
     @Test
     void limitInsideTheContainer() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         String docker = oom.inner(oom.inner(containerPath(1, 1), "docker"), "3f2a");
-        oom.oom(docker, docker, 1, false);
+        oom.atLimitOf(docker).killsOneProcessOf(docker);
         oom.settle();
         assertEquals("1 inner_limit=1", oom.shown("shop-0/api"));
         oom.killAndSettle(containerPath(1, 1));
         assertEquals("3 inner_limit=1 container_limit=1", oom.shown("shop-0/api"));
         oom.restartAndSettle();
-        oom.oom(docker, docker, 1, false);
+        oom.atLimitOf(docker).killsOneProcessOf(docker);
         oom.settle();
         assertEquals("4 inner_limit=2 container_limit=1", oom.shown("shop-0/api"));
     }
@@ -125,12 +125,12 @@ class OomLedgerTest extends NodeScenario {
     /** It is not crun's, which exists from the start, so it is read only after an OOM. */
     @Test
     void aLaterCgroupCalledContainerIsClosedAgain() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ticks(10);
         int open = node.sampler.status().openDirectories();
         String later = oom.inner(containerPath(1, 1), "container");
         for (int i = 0; i < 3; i++) {
-            oom.oom(later, later, 1, false);
+            oom.atLimitOf(later).killsOneProcessOf(later);
             oom.settle();
         }
         assertEquals(open, node.sampler.status().openDirectories());
@@ -140,10 +140,10 @@ class OomLedgerTest extends NodeScenario {
     /** crun moves the processes to a cgroup called container, which has the container's limits. */
     @Test
     void limitOfCrunsInnerCgroupIsTheContainers() {
-        oom.container(1, 1, "max", MEBI_20);
+        oom.container(1, 1);
         String crun = oom.inner(containerPath(1, 1), "container");
         oom.tick();
-        oom.oom(crun, crun, 1, true);
+        oom.atLimitOf(crun).killsContainer(crun);
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown(uid(1) + "/000000000001"));
     }
@@ -152,7 +152,7 @@ class OomLedgerTest extends NodeScenario {
     void equalLimitsOfPodAndOnlyContainerCountAsContainerLimit() {
         oom.container(1, 1, MEBI_20, MEBI_20);
         oom.tick();
-        oom.oom(podPath(1), containerPath(1, 1), 1, true);
+        oom.atLimitOf(podPath(1)).killsContainer(containerPath(1, 1));
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown(uid(1) + "/000000000001"));
     }
@@ -171,12 +171,12 @@ class OomLedgerTest extends NodeScenario {
         oom.container(1, 1, limit, limit);
         shmem(pod, own);
         oom.settle();
-        oom.oom(podPath(1), containerPath(1, 1), 1, true);
+        oom.atLimitOf(podPath(1)).killsContainer(containerPath(1, 1));
         shmem(podAfter, ownAfter);
         oom.settle();
         assertEquals("2 " + cause, oom.shown(uid(1) + "/000000000001"));
         long unattributed = left == null ? Value.ABSENT : (long) left << 20;
-        assertEquals(unattributed, node.sampler.ooms().get(0).unattributedBytes());
+        assertEquals(unattributed, node.sampler.ooms().getFirst().unattributedBytes());
     }
 
     private void shmem(int ofPod, int ofContainer) {
@@ -190,23 +190,23 @@ class OomLedgerTest extends NodeScenario {
         oom.container(1, 2, MEBI_20, MEBI_20);
         oom.tick();
         boolean sandboxIsFirst = oom.idOf(containerPath(1, 1)) < oom.idOf(containerPath(1, 2)); // of a cgroup it is
-        oom.oom(podPath(1), containerPath(1, 2), 1, true);
+        oom.atLimitOf(podPath(1)).killsContainer(containerPath(1, 2));
         oom.settle();
         assertEquals(sandboxIsFirst ? "2 container_limit=1" : "2 pod_limit=1", oom.shown(uid(1) + "/000000000002"));
     }
 
     @Test
     void equalLimitsWithTwoContainersCountAsPodLimit() {
-        oom.twoContainers(MEBI_20);
-        oom.oom(podPath(1), containerPath(1, 1), 1, true);
+        oom.twoContainersWithPodLimit(MEBI_20);
+        oom.atLimitOf(podPath(1)).killsContainer(containerPath(1, 1));
         oom.settle();
         assertEquals("2 pod_limit=1", oom.shown("shop-0/api"));
     }
 
     @Test
     void qosLimit() {
-        oom.twoContainers("max");
-        oom.oom(BURSTABLE, containerPath(1, 1), 1, true);
+        oom.twoContainers();
+        oom.atLimitOf(BURSTABLE).killsContainer(containerPath(1, 1));
         oom.settle();
         assertEquals("2 qos_limit=1", oom.shown("shop-0/api"));
         assertEquals("2 qos_limit=1", oom.shown("burstable"));
@@ -214,43 +214,43 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void nodeAllocatable() {
-        oom.twoContainers("max");
-        oom.oom(KUBEPODS, containerPath(1, 1), 1, true);
+        oom.twoContainers();
+        oom.atLimitOf(KUBEPODS).killsContainer(containerPath(1, 1));
         oom.settle();
         assertEquals("2 node_allocatable=1", oom.shown("shop-0/api"));
     }
 
     @Test
     void ofTwoSlicesTheOneWithTheLaterOomIsTheCause() {
-        oom.twoContainers("max");
-        oom.oom(BURSTABLE, containerPath(1, 2), 1, true);
+        oom.twoContainers();
+        oom.atLimitOf(BURSTABLE).killsContainer(containerPath(1, 2));
         oom.ticks(3);
-        oom.oom(KUBEPODS, containerPath(1, 1), 1, true);
+        oom.atLimitOf(KUBEPODS).killsContainer(containerPath(1, 1));
         oom.settle();
         assertEquals("2 node_allocatable=1", oom.shown("shop-0/api"));
     }
 
     @Test
     void nodeOutOfMemory() {
-        oom.twoContainers("max");
-        oom.oom(MACHINE, containerPath(1, 1), 1, true);
+        oom.twoContainers();
+        oom.atLimitOf(MACHINE).killsContainer(containerPath(1, 1));
         oom.settle();
         assertEquals("2 node=1", oom.shown("shop-0/api"));
     }
 
     @Test
     void withoutOomGroupEachKillIsAnIncident() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         node.write(containerPath(1, 1), "memory.oom.group", "0\n");
-        oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
-        oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
+        oom.atLimitOf(containerPath(1, 1)).killsOneProcessOf(containerPath(1, 1));
+        oom.atLimitOf(containerPath(1, 1)).killsOneProcessOf(containerPath(1, 1));
         oom.settle();
         assertEquals("2 container_limit=2", oom.shown("shop-0/api"));
     }
 
     @Test
     void limitBelowUsageCausesThousandsOfOomEventsButOneIncident() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ooms(containerPath(1, 1), 8889);
         oom.killAndSettle(containerPath(1, 1));
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
@@ -258,7 +258,7 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void ignoresOomEventsWithoutAKill() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ooms(containerPath(1, 1), 10);
         oom.settle();
         assertEquals("0", oom.shown("shop-0/api"));
@@ -266,7 +266,7 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void groupKillCountedInThreeReads() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ooms(containerPath(1, 1), 1);
         oom.tick();
         oom.victims(containerPath(1, 1), 1);
@@ -276,14 +276,14 @@ class OomLedgerTest extends NodeScenario {
         oom.victims(containerPath(1, 1), 3);
         oom.settle();
         assertEquals("4 container_limit=1", oom.shown("shop-0/api"));
-        assertEquals(4, node.sampler.ooms().get(0).kills());
+        assertEquals(4, node.sampler.ooms().getFirst().kills());
     }
 
     /** The kernel writes a line about each process to a console, which may be slow. */
     @ParameterizedTest
     @CsvSource({"true, container_limit", "false, pod_limit"})
     void groupKillThatTakesLong(boolean isOwnLimit, String cause) {
-        oom.twoContainers("30000000");
+        oom.twoContainersWithPodLimit("30000000");
         oom.ooms(isOwnLimit ? containerPath(1, 1) : podPath(1), 1);
         oom.groupKill(containerPath(1, 1));
         for (int i = 0; i < 20; i++) {
@@ -298,11 +298,12 @@ class OomLedgerTest extends NodeScenario {
     @ParameterizedTest
     @CsvSource({"true, container_limit", "false, pod_limit"})
     void removedContainerInAPodWithKillsInEachTick(boolean isOwnLimit, String cause) {
-        oom.twoContainers("30000000");
+        oom.twoContainersWithPodLimit("30000000");
         node.write(containerPath(1, 1), "memory.oom.group", "0\n");
-        oom.oom(isOwnLimit ? containerPath(1, 2) : podPath(1), containerPath(1, 2), 3, true);
+        oom.atLimitOf(isOwnLimit ? containerPath(1, 2) : podPath(1))
+                .killsContainer(containerPath(1, 2), /* processes= */ 3);
         for (int i = 0; i < 20; i++) {
-            oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
+            oom.atLimitOf(containerPath(1, 1)).killsOneProcessOf(containerPath(1, 1));
             oom.tick();
             if (i == 0) {
                 oom.remove(containerPath(1, 2));
@@ -315,7 +316,7 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void reportsLaterKillsOfTheGroup() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         for (int i = 1; i <= 2; i++) {
             oom.ooms(containerPath(1, 1), 1);
             oom.victims(containerPath(1, 1), 1);
@@ -325,14 +326,14 @@ class OomLedgerTest extends NodeScenario {
             oom.settle();
             assertEquals(4 * i + " container_limit=" + i, oom.shown("shop-0/api"));
             assertEquals(i, node.sampler.ooms().size());
-            assertEquals(4, node.sampler.ooms().get(0).kills());
+            assertEquals(4, node.sampler.ooms().getFirst().kills());
         }
     }
 
     @Test
     void assignsKillsToTheOnlyRemovedContainer() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 2), 1);
+        oom.twoContainers();
+        oom.killAtOwnLimit(containerPath(1, 2));
         oom.remove(containerPath(1, 2));
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
@@ -344,23 +345,23 @@ class OomLedgerTest extends NodeScenario {
     void aQuietSliceHidesNoKill(boolean isFoundFirst) {
         String bestEffort = KUBEPODS + "/kubepods-besteffort.slice";
         if (!isFoundFirst) {
-            oom.twoContainers("max");
+            oom.twoContainers();
         }
         node.cgroup(bestEffort);
         node.writeEvents(bestEffort);
         oom.tick();
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ticks(30);
         oom.killAndSettle(containerPath(1, 1));
-        assertEquals("api", node.sampler.ooms().get(0).container());
+        assertEquals("api", node.sampler.ooms().getFirst().container());
     }
 
     @Test
     void aRemovedSandboxIsNoSuspect() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.kata(1, 9);
         oom.tick();
-        oom.ownLimit(containerPath(1, 2), 1);
+        oom.killAtOwnLimit(containerPath(1, 2));
         oom.remove(containerPath(1, 2));
         oom.remove(podPath(1) + "/kata_" + id(9));
         oom.settle();
@@ -369,7 +370,7 @@ class OomLedgerTest extends NodeScenario {
 
     /** A tick reads the first of four kills. */
     private void killCountedInTwoReads() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ooms(containerPath(1, 2), 1);
         oom.victims(containerPath(1, 2), 1);
         oom.tick();
@@ -388,7 +389,7 @@ class OomLedgerTest extends NodeScenario {
     /** Without a group kill, only the pod's OOM event shows that the rest is no part of the first container's OOM. */
     @Test
     void aPartlyReadContainerDoesNotGetTheOomOfAnother() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ooms(containerPath(1, 2), 1);
         oom.victims(containerPath(1, 2), 1);
         oom.tick();
@@ -404,7 +405,7 @@ class OomLedgerTest extends NodeScenario {
     /** Another thread of the victim hits the limit while the group is killed. */
     @Test
     void aSecondOomEventDuringAGroupKillIsNoOtherOom() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ooms(containerPath(1, 2), 1);
         oom.victims(containerPath(1, 2), 1);
         oom.tick();
@@ -429,7 +430,7 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void containerRemovedDuringAGroupKill() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ooms(containerPath(1, 2), 1);
         oom.victims(containerPath(1, 2), 1);
         oom.groupKill(containerPath(1, 2));
@@ -443,7 +444,7 @@ class OomLedgerTest extends NodeScenario {
     /** The pod is read between the victim's kill and the group kill. */
     @Test
     void reportsAllKillsOfARemovedContainer() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.ooms(containerPath(1, 2), 1);
         oom.victims(containerPath(1, 2), 1);
         node.beforeRead = () -> {
@@ -458,13 +459,13 @@ class OomLedgerTest extends NodeScenario {
         oom.settle();
         assertEquals("4 container_limit=1", oom.shown("shop-0/log"));
         assertEquals(1, node.sampler.ooms().size());
-        assertEquals(4, node.sampler.ooms().get(0).kills());
+        assertEquals(4, node.sampler.ooms().getFirst().kills());
     }
 
     @Test
     void twoRemovedContainersLeaveTheKillsToThePod() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 2), 1);
+        oom.twoContainers();
+        oom.killAtOwnLimit(containerPath(1, 2));
         oom.remove(containerPath(1, 2));
         oom.remove(containerPath(1, 1));
         oom.settle();
@@ -476,8 +477,8 @@ class OomLedgerTest extends NodeScenario {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aContainerThatHasOutlivedTheKillIsNoSuspect(boolean isPodRemoved) {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.twoContainers();
+        oom.killAtOwnLimit(containerPath(1, 1));
         oom.remove(containerPath(1, 1));
         oom.tick();
         oom.remove(isPodRemoved ? podPath(1) : containerPath(1, 2));
@@ -487,22 +488,22 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void theNextInstanceDoesNotGetTheKillIfItIsRemovedATickLater() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.twoContainers();
+        oom.killAtOwnLimit(containerPath(1, 1));
         oom.remove(containerPath(1, 1));
-        oom.container(1, 3, "max", MEBI_20);
+        oom.container(1, 3);
         node.name(uid(1), "shop-0", Map.of(id(1), "api~", id(2), "log", id(3), "api"));
         oom.tick();
         oom.remove(containerPath(1, 3));
         oom.settle();
-        assertEquals(id(1), node.sampler.ooms().get(0).containerId());
+        assertEquals(id(1), node.sampler.ooms().getFirst().containerId());
     }
 
     @Test
     void killsOfAnUnseenContainerBelongToThePod() {
-        oom.twoContainers("max");
-        oom.container(1, 3, "max", MEBI_20);
-        oom.ownLimit(containerPath(1, 3), 1);
+        oom.twoContainers();
+        oom.container(1, 3);
+        oom.killAtOwnLimit(containerPath(1, 3));
         oom.remove(containerPath(1, 3));
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("shop-0"));
@@ -515,7 +516,7 @@ class OomLedgerTest extends NodeScenario {
         oom.tick();
         for (int i = 2; i < 9; i++) {
             oom.container(1, i, MEBI_20, MEBI_20);
-            oom.oom(podPath(1), containerPath(1, i), 1, true);
+            oom.atLimitOf(podPath(1)).killsContainer(containerPath(1, i));
             oom.remove(containerPath(1, i));
         }
         oom.settle();
@@ -524,11 +525,11 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void countsSurviveARestartOfTheContainer() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 2), 1);
+        oom.twoContainers();
+        oom.killAtOwnLimit(containerPath(1, 2));
         oom.remove(containerPath(1, 2));
         oom.tick();
-        oom.container(1, 7, "max", MEBI_20);
+        oom.container(1, 7);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(7), "log", id(2), "log~"));
         oom.settle();
         oom.killAndSettle(containerPath(1, 7));
@@ -537,7 +538,7 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void containerNamedAfterItsRemoval() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.killUnnamed(1, 3);
         assertEquals("0", oom.shown("shop-0/000000000003"));
         oom.remove(containerPath(1, 3));
@@ -551,7 +552,7 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void killsOfAContainerWithoutANameGoToThePodAfterAMinute() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.killUnnamed(1, 3);
         oom.remove(containerPath(1, 3));
         oom.ticks(70);
@@ -560,10 +561,10 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void assignsKillsToTheOnlyRemovedPod() {
-        oom.twoContainers("max");
-        oom.container(2, 5, "max", MEBI_20);
+        oom.twoContainers();
+        oom.container(2, 5);
         oom.tick();
-        oom.ownLimit(containerPath(1, 2), 1);
+        oom.killAtOwnLimit(containerPath(1, 2));
         oom.remove(podPath(1));
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("kubepods"));
@@ -573,10 +574,10 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void recreatedPodCgroupContinuesTheCounts() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.killAndSettle(containerPath(1, 1));
         oom.remove(podPath(1));
-        oom.container(1, 1, "max", MEBI_20);
+        oom.container(1, 1);
         oom.settle();
         oom.killAndSettle(containerPath(1, 1));
         assertEquals("4 container_limit=2", oom.shown("shop-0/api"));
@@ -584,9 +585,9 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void podOfTheSameNameContinuesTheCounts() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.killAndSettle(containerPath(1, 1));
-        oom.container(2, 8, "max", MEBI_20);
+        oom.container(2, 8);
         node.name(uid(2), "shop-0", Map.of(id(8), "api"));
         oom.tick();
         oom.killAndSettle(containerPath(2, 8));
@@ -598,7 +599,7 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void forgetsADeletedPod() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.killAndSettle(containerPath(1, 1));
         oom.remove(podPath(1));
         oom.settle();
@@ -609,8 +610,8 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void countersResetByTheKernel() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 2);
+        oom.twoContainers();
+        oom.killAtOwnLimit(containerPath(1, 1), /* processes= */ 2);
         oom.settle();
         oom.reclaim(containerPath(1, 1));
         String reset = "low 0\nhigh 0\nmax 0\noom 1\noom_kill 2\noom_group_kill 1\n";
@@ -622,7 +623,7 @@ class OomLedgerTest extends NodeScenario {
     /** Linux before 5.17. */
     @Test
     void withoutGroupKillCounterAllKillsOfATickAreOneIncident() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.reclaim(containerPath(1, 1));
         node.write(containerPath(1, 1), "memory.events", "low 0\nhigh 0\nmax 1\noom 0\noom_kill 0\n");
         oom.tick();
@@ -636,14 +637,14 @@ class OomLedgerTest extends NodeScenario {
     /** The kill happens after the read of the pod and before that of the container. Both are removed before the next tick. */
     @Test
     void countsAKillBetweenTheReadsOfPodAndContainerOnce() {
-        oom.twoContainers("max");
-        oom.container(2, 5, "max", MEBI_20);
+        oom.twoContainers();
+        oom.container(2, 5);
         oom.settle();
         oom.reclaim(containerPath(1, 1));
         node.beforeRead = () -> {
             if (node.isReading(containerPath(1, 1), "memory.events")) {
                 node.beforeRead = () -> {};
-                oom.ownLimit(containerPath(1, 1), 1);
+                oom.killAtOwnLimit(containerPath(1, 1));
             }
         };
         oom.tick();
@@ -656,15 +657,15 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void qosSliceRemovedWithItsLastPod() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.remove(containerPath(1, 2));
         oom.settle();
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.killAtOwnLimit(containerPath(1, 1));
         oom.remove(BURSTABLE);
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("kubepods"));
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
-        oom.container(2, 5, "max", MEBI_20);
+        oom.container(2, 5);
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("burstable"));
     }
@@ -672,7 +673,7 @@ class OomLedgerTest extends NodeScenario {
     /** With kind, the host shows the trees of two nodes, and the other one grows. */
     @Test
     void keepsExportingThisNodesTree() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.killAndSettle(containerPath(1, 1));
         for (int i = 10; i < 13; i++) {
             node.cgroup("docker/" + id(99) + "/" + containerPath(3, i));
@@ -683,7 +684,7 @@ class OomLedgerTest extends NodeScenario {
 
     @Test
     void forgetsSlicesOfRemovedTrees() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         for (int i = 0; i < 5; i++) {
             String tree = "docker/" + id(100 + i);
             node.cgroup(tree + "/" + containerPath(50 + i, 50 + i));

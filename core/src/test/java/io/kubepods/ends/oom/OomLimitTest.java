@@ -52,7 +52,7 @@ class OomLimitTest extends NodeScenario {
         }
         node.spec(uid(1), "shop-0", PodText.pod(spec), Map.of(id(1), "app", id(2), "log"));
         oom.tick();
-        oom.oom(where.equals("pod") ? podPath(1) : containerPath(1, 1), containerPath(1, 1), 1, true);
+        oom.atLimitOf(where.equals("pod") ? podPath(1) : containerPath(1, 1)).killsContainer(containerPath(1, 1));
         oom.settle();
         assertEquals("2 " + cause + "=1", oom.shown("shop-0/app"));
         assertEquals(List.of(cause + " " + limit), limits());
@@ -65,11 +65,11 @@ class OomLimitTest extends NodeScenario {
         String build = docker(docker, "3f2a", "64");
         String test = docker(docker, "77b0", "100");
         oom.tick();
-        oom.oom(build, build, 1, false);
+        oom.atLimitOf(build).killsOneProcessOf(build);
         oom.tick();
-        oom.oom(test, test, 1, false); // before the first one is recorded
+        oom.atLimitOf(test).killsOneProcessOf(test); // before the first one is recorded
         oom.tick();
-        oom.oom(build, build, 1, false);
+        oom.atLimitOf(build).killsOneProcessOf(build);
         oom.settle();
         String first = "inner_limit 64Mi by docker/3f2a";
         String second = "inner_limit 100Mi by docker/77b0";
@@ -83,12 +83,12 @@ class OomLimitTest extends NodeScenario {
         String docker = oom.inner(runner, "docker");
         String build = docker(docker, "3f2a", "64");
         String test = docker(docker, "77b0", "100");
-        oom.oom(build, build, 1, false);
+        oom.atLimitOf(build).killsOneProcessOf(build);
         oom.tick(); // the agent starts, and has not seen where this was
-        oom.oom(test, test, 1, false);
+        oom.atLimitOf(test).killsOneProcessOf(test);
         oom.remove(test);
         oom.settle();
-        oom.oom(build, build, 1, false);
+        oom.atLimitOf(build).killsOneProcessOf(build);
         oom.settle();
         assertEquals(List.of("inner_limit", "inner_limit 64Mi by docker/3f2a"), limits());
     }
@@ -105,7 +105,7 @@ class OomLimitTest extends NodeScenario {
         for (OomIncident each : node.sampler.ooms()) {
             String bytes = Value.isNumber(each.limitBytes()) ? " " + QuantityText.bytes(each.limitBytes()) : "";
             String source = each.limitSource().isEmpty() ? "" : " by " + each.limitSource();
-            limits.add(0, each.cause().label() + bytes + source);
+            limits.addFirst(each.cause().label() + bytes + source);
         }
         return limits;
     }

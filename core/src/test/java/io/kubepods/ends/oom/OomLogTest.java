@@ -103,7 +103,7 @@ class OomLogTest extends NodeScenario {
     private OomIncident only() {
         List<OomIncident> all = node.sampler.ooms();
         assertEquals(1, all.size());
-        return all.get(0);
+        return all.getFirst();
     }
 
     @ParameterizedTest
@@ -126,7 +126,7 @@ class OomLogTest extends NodeScenario {
             case "machine" -> MACHINE;
             default -> "docker/node";
         };
-        oom.oom(MACHINE, containerPath(1, 1), 1, true); // no counter shows which limit was hit
+        oom.atLimitOf(MACHINE).killsContainer(containerPath(1, 1)); // no counter shows which limit was hit
         report(domain, where.equals("inner") ? domain : containerPath(1, 1), 4711, "");
         oom.settle();
         assertEquals("2 " + cause + "=1", oom.shown("shop-0/api"));
@@ -138,7 +138,7 @@ class OomLogTest extends NodeScenario {
 
     @Test
     void pathsInKindStartWithTheNodesCgroup() {
-        oom.oom(MACHINE, containerPath(1, 1), 1, true);
+        oom.atLimitOf(MACHINE).killsContainer(containerPath(1, 1));
         report(podPath(1), containerPath(1, 1), 4711, "/docker/" + id(77) + "/kubelet.slice");
         oom.settle();
         assertEquals("2 pod_limit=1", oom.shown("shop-0/api"));
@@ -146,7 +146,7 @@ class OomLogTest extends NodeScenario {
 
     @Test
     void logNamesTheKilledOneOfTwoRemovedContainers() {
-        oom.ownLimit(containerPath(1, 2), 1);
+        oom.killAtOwnLimit(containerPath(1, 2));
         report(containerPath(1, 2), containerPath(1, 2), 4711, "");
         oom.remove(containerPath(1, 2));
         oom.remove(containerPath(1, 1));
@@ -160,7 +160,7 @@ class OomLogTest extends NodeScenario {
     void countsEachOomOfAContainerRemovedDuringTheDowntime() {
         String container = containerPath(1, 2);
         for (int pid = 4711; pid <= 4712; pid++) {
-            oom.oom(container, container, 1, false);
+            oom.atLimitOf(container).killsOneProcessOf(container);
             reportOne(container, container, pid, "");
         }
         oom.remove(container);
@@ -173,7 +173,7 @@ class OomLogTest extends NodeScenario {
     @Test
     void logAndApiNameAnUnseenContainer() {
         oom.container(1, 3, "max", LIMIT);
-        oom.ownLimit(containerPath(1, 3), 1);
+        oom.killAtOwnLimit(containerPath(1, 3));
         report(containerPath(1, 3), containerPath(1, 3), 4711, "");
         oom.remove(containerPath(1, 3));
         oom.settle();
@@ -186,7 +186,7 @@ class OomLogTest extends NodeScenario {
     @Test
     void groupKillThatTakesLong() {
         report(containerPath(1, 1), containerPath(1, 1), 4711, "");
-        oom.oom(MACHINE, containerPath(1, 1), 1, true);
+        oom.atLimitOf(MACHINE).killsContainer(containerPath(1, 1));
         for (int i = 0; i < 20; i++) {
             oom.tick();
             oom.victims(containerPath(1, 1), 50);
@@ -207,7 +207,7 @@ class OomLogTest extends NodeScenario {
 
     @Test
     void ignoresRecordsFromUserSpace() {
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.killAtOwnLimit(containerPath(1, 1));
         record(
                 11,
                 "Memory cgroup out of memory: Killed process 1 (init) total-vm:1kB, anon-rss:1kB, file-rss:1kB,"
@@ -221,7 +221,7 @@ class OomLogTest extends NodeScenario {
     void findsTheContainerByPidIfThePathIsMissing() {
         node.init(containerPath(1, 1), 200, "java");
         oom.shown();
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.killAtOwnLimit(containerPath(1, 1));
         kill(containerPath(1, 1), 200);
         oom.settle();
         assertEquals(200, Objects.requireNonNull(only().victim()).pid());
@@ -246,7 +246,7 @@ class OomLogTest extends NodeScenario {
 
     private void killAndReport(int pod, int container) {
         String path = containerPath(pod, container);
-        oom.ownLimit(path, 1);
+        oom.killAtOwnLimit(path);
         report(path, path, 4_700 + container, "");
     }
 
@@ -329,11 +329,12 @@ class OomLogTest extends NodeScenario {
         killAndReport(1, 1);
         oom.restartAndSettle();
         restart();
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.killAtOwnLimit(containerPath(1, 1));
         report(containerPath(1, 1), containerPath(1, 1), 58, "");
         oom.settle();
 
         assertEquals(
-                58, Objects.requireNonNull(node.sampler.ooms().get(0).victim()).pid());
+                58,
+                Objects.requireNonNull(node.sampler.ooms().getFirst().victim()).pid());
     }
 }

@@ -20,7 +20,7 @@ class OomNamesTest extends NodeScenario {
 
     @BeforeEach
     void makeNode() {
-        oom.twoContainers("max");
+        oom.twoContainers();
     }
 
     private void nameContainer() {
@@ -88,10 +88,10 @@ class OomNamesTest extends NodeScenario {
         oom.container(2, 5, "max", LIMIT);
         oom.tick();
         oom.killAndSettle(containerPath(2, 5));
-        assertEquals("", node.sampler.ooms().get(0).namespace());
+        assertEquals("", node.sampler.ooms().getFirst().namespace());
         node.name(uid(2), "cart-0", Map.of(id(5), "cart"));
         oom.tick();
-        OomIncident named = node.sampler.ooms().get(0);
+        OomIncident named = node.sampler.ooms().getFirst();
         assertEquals("shop/cart-0/cart", named.namespace() + "/" + named.pod() + "/" + named.container());
     }
 
@@ -131,7 +131,7 @@ class OomNamesTest extends NodeScenario {
         oom.container(2, 5, LIMIT, "max"); // as it is before the runtime writes it
         node.onlyContainer(uid(2), "cart-0", id(5), "cart");
         oom.tick();
-        oom.oom(podPath(2), containerPath(2, 5), 1, true);
+        oom.atLimitOf(podPath(2)).killsContainer(containerPath(2, 5));
         oom.remove(containerPath(2, 5));
         oom.settle();
         assertEquals("2 container_limit=1", oom.shown("cart-0/cart"));
@@ -143,7 +143,7 @@ class OomNamesTest extends NodeScenario {
         String first = oom.container(2, 5, LIMIT, LIMIT);
         node.name(uid(2), "cart-0", Map.of(id(5), "cart", id(9), "init"));
         oom.tick();
-        oom.oom(podPath(2), first, 1, true);
+        oom.atLimitOf(podPath(2)).killsContainer(first);
         oom.remove(first);
         node.init(oom.container(2, 6, LIMIT, LIMIT), 306, "java");
         oom.settle();

@@ -17,14 +17,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An agent that is ended at any time loses nothing that was counted, doubles nothing, and finds what happened meanwhile. */
+/**
+ * An agent that stops at any time loses no count, repeats none, and finds what happened meanwhile.
+ *
+ * <p>The text "2 container_limit=1" means that the kernel has counted two killed processes, in one OOM at the container's limit.
+ */
 class OomRestartTest extends NodeScenario {
-    private static final String MEBI_20 = "20971520";
+    // The pod shop-0 and its containers. Some tests add the third.
+    private static final String POD = podPath(1);
+    private static final String API = containerPath(1, 1);
+    private static final String LOG = containerPath(1, 2);
+    private static final String THIRD = containerPath(1, 3);
 
     @Test
     void restartNeitherLosesNorRepeatsCounts() {
-        oom.twoContainers("max");
-        oom.killAndSettle(containerPath(1, 1));
+        oom.twoContainers();
+        oom.killAndSettle(API);
         Map<String, String> before = oom.shown();
         oom.restartAndSettle();
         assertEquals(before, oom.shown());
@@ -32,22 +40,22 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void theSlicesKeepTheirCountsLongAfterARestart() {
-        oom.twoContainers("max");
-        oom.killAndSettle(containerPath(1, 1));
+        oom.twoContainers();
+        oom.killAndSettle(API);
         oom.restartAndSettle();
         node.clock.advance(Duration.ofMinutes(6));
-        oom.killAndSettle(containerPath(1, 1));
+        oom.killAndSettle(API);
         oom.restartAndSettle();
         assertEquals("4 container_limit=2", oom.shown("kubepods"));
     }
 
     @Test
     void aPodThatEndedDuringTheDowntimeGetsItsKill() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.remove(containerPath(1, 1));
-        oom.remove(containerPath(1, 2));
-        node.write(podPath(1), "cgroup.events", "populated 0\nfrozen 0\n");
+        oom.twoContainers();
+        oom.killAtOwnLimit(API);
+        oom.remove(API);
+        oom.remove(LOG);
+        node.write(POD, "cgroup.events", "populated 0\nfrozen 0\n");
         node.clock.advance(Duration.ofSeconds(30));
         oom.restart();
         node.pods.clear();
@@ -58,8 +66,8 @@ class OomRestartTest extends NodeScenario {
     /** The agent would take the missing cgroups for removed ones, and a moment later for new ones. */
     @Test
     void repeatsAFirstTickWithoutFileDescriptors() {
-        oom.twoContainers("max");
-        oom.killAndSettle(containerPath(1, 1));
+        oom.twoContainers();
+        oom.killAndSettle(API);
         Map<String, String> before = oom.shown();
         oom.restart();
         node.isBlind = true;
@@ -74,18 +82,18 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void countsKillsDuringTheDowntime() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.restart();
-        oom.oom(podPath(1), containerPath(1, 1), 1, true);
+        oom.atLimitOf(POD).killsContainer(API);
         oom.settle();
         assertEquals("2 pod_limit=1", oom.shown("shop-0/api"));
     }
 
     @Test
     void assignsKillsToTheContainerRemovedDuringTheDowntime() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.remove(containerPath(1, 2));
+        oom.twoContainers();
+        oom.killAtOwnLimit(LOG);
+        oom.remove(LOG);
         oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
         assertEquals("2 container_limit=1", oom.shown("kubepods"));
@@ -94,12 +102,12 @@ class OomRestartTest extends NodeScenario {
     /** One container of the pod was removed, and another one created. */
     @Test
     void countsKillsInAContainerCreatedDuringTheDowntime() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.remove(containerPath(1, 1));
-        oom.container(1, 3, "max", MEBI_20);
+        oom.twoContainers();
+        oom.killAtOwnLimit(API);
+        oom.remove(API);
+        oom.container(1, 3);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
-        oom.ownLimit(containerPath(1, 3), 3);
+        oom.killAtOwnLimit(THIRD, /* processes= */ 3);
         oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         assertEquals("4 container_limit=1", oom.shown("shop-0/job"));
@@ -108,22 +116,22 @@ class OomRestartTest extends NodeScenario {
     /** Without memory.oom.group, each kill is an OOM of its own. */
     @Test
     void countsEachKillOfOneProcess() {
-        oom.twoContainers("max");
-        oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
-        oom.remove(containerPath(1, 1));
-        oom.container(1, 3, "max", MEBI_20);
+        oom.twoContainers();
+        oom.atLimitOf(API).killsOneProcessOf(API);
+        oom.remove(API);
+        oom.container(1, 3);
         node.name(uid(1), "shop-0", Map.of(id(1), "api~", id(2), "log", id(3), "api"));
-        oom.oom(containerPath(1, 3), containerPath(1, 3), 1, false);
+        oom.atLimitOf(THIRD).killsOneProcessOf(THIRD);
         oom.restartAndSettle();
         assertEquals("2 container_limit=2", oom.shown("shop-0/api"));
     }
 
     @Test
     void countsKillsOfAPodDeletedDuringTheDowntimeInTheSlice() {
-        oom.twoContainers("max");
-        oom.killAndSettle(containerPath(1, 1));
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.remove(podPath(1));
+        oom.twoContainers();
+        oom.killAndSettle(API);
+        oom.killAtOwnLimit(LOG);
+        oom.remove(POD);
         oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         assertEquals("4 container_limit=1 unknown=1", oom.shown("kubepods"));
@@ -131,38 +139,38 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void keepsTheCauseIfThePodIsDeletedAfterTheFirstTick() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.restart();
-        oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
+        oom.atLimitOf(API).killsOneProcessOf(API);
         oom.tick();
-        oom.remove(podPath(1));
+        oom.remove(POD);
         oom.settle();
         assertEquals("1 container_limit=1", oom.shown("shop-0/api"));
     }
 
     @Test
     void causeIsUnknownIfSeveralLimitsWereHitDuringTheDowntime() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.restart();
-        oom.ooms(podPath(1), 1);
-        oom.killAndSettle(containerPath(1, 1));
+        oom.ooms(POD, 1);
+        oom.killAndSettle(API);
         assertEquals("2 unknown=1", oom.shown("shop-0/api"));
     }
 
     /** Until the API has answered, sandboxes are recognised by their process. */
     @Test
     void containerKeepsItsNameWhateverItRuns() {
-        oom.twoContainers("max");
-        node.init(containerPath(1, 1), 300, "pause");
+        oom.twoContainers();
+        node.init(API, 300, "pause");
         oom.shown();
-        oom.killAndSettle(containerPath(1, 1));
+        oom.killAndSettle(API);
         oom.restart();
         node.pods.clear();
         node.generation++;
         oom.tick();
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
-        oom.killAndSettle(containerPath(1, 1));
-        assertEquals("api", node.sampler.ooms().get(0).container());
+        oom.killAndSettle(API);
+        assertEquals("api", node.sampler.ooms().getFirst().container());
         oom.nameTwoContainers();
         oom.settle();
         assertEquals("4 container_limit=2", oom.shown("shop-0/api"));
@@ -171,9 +179,9 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void keepsCountsWithoutAContainer() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.killUnnamed(1, 3);
-        oom.remove(containerPath(1, 3));
+        oom.remove(THIRD);
         oom.ticks(70);
         assertEquals("2 container_limit=1", oom.shown("shop-0"));
         oom.restartAndSettle();
@@ -182,9 +190,9 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void removedContainerGetsItsNameAfterARestart() {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.killUnnamed(1, 3);
-        oom.remove(containerPath(1, 3));
+        oom.remove(THIRD);
         oom.settle();
         oom.restart();
         oom.tick();
@@ -199,23 +207,23 @@ class OomRestartTest extends NodeScenario {
     /** A container removed before the agent stopped is not one of those removed during the downtime. */
     @Test
     void ignoresContainersRemovedBeforeTheDowntime() {
-        oom.twoContainers("max");
-        oom.container(1, 3, "max", MEBI_20);
+        oom.twoContainers();
+        oom.container(1, 3);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
         oom.settle();
-        oom.remove(containerPath(1, 3));
+        oom.remove(THIRD);
         oom.settle();
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.remove(containerPath(1, 2));
+        oom.killAtOwnLimit(LOG);
+        oom.remove(LOG);
         oom.restartAndSettle();
         assertEquals("2 container_limit=1", oom.shown("shop-0/log"));
     }
 
     @Test
     void restoredIncidentsAreNotNew() {
-        oom.twoContainers("max");
-        oom.killAndSettle(containerPath(1, 1));
-        oom.killAndSettle(containerPath(1, 2));
+        oom.twoContainers();
+        oom.killAndSettle(API);
+        oom.killAndSettle(LOG);
         List<OomIncident> before = node.sampler.ooms();
         List<OomIncident> news = oom.drainUnreported();
         assertEquals(
@@ -230,14 +238,14 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void killInANewContainerIsNotTakenForOldKillsOfARemovedOne() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.remove(containerPath(1, 1));
+        oom.twoContainers();
+        oom.killAtOwnLimit(API);
+        oom.remove(API);
         oom.settle();
-        oom.container(1, 3, "max", MEBI_20);
+        oom.container(1, 3);
         node.name(uid(1), "shop-0", Map.of(id(1), "api", id(2), "log", id(3), "job"));
-        oom.ownLimit(containerPath(1, 3), 1);
-        oom.remove(containerPath(1, 2));
+        oom.killAtOwnLimit(THIRD);
+        oom.remove(LOG);
         oom.restartAndSettle();
 
         assertEquals("2 container_limit=1", oom.shown("shop-0/job"));
@@ -247,10 +255,10 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void theOnlyDeletedPodGetsAllItsOoms() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.ownLimit(containerPath(1, 2), 1);
-        oom.remove(podPath(1));
+        oom.twoContainers();
+        oom.killAtOwnLimit(API);
+        oom.killAtOwnLimit(LOG);
+        oom.remove(POD);
         oom.restartAndSettle();
 
         assertEquals("4 unknown=2", oom.shown("shop-0"));
@@ -260,13 +268,13 @@ class OomRestartTest extends NodeScenario {
     @ParameterizedTest
     @ValueSource(ints = {2, 60})
     void emptyPodThatTheApiListsLateCountsOnce(int seconds) {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
-        oom.remove(containerPath(1, 1));
-        oom.ownLimit(containerPath(1, 2), 2);
+        oom.twoContainers();
+        oom.killAtOwnLimit(API);
+        oom.remove(API);
+        oom.killAtOwnLimit(LOG, /* processes= */ 2);
         oom.settle();
         Map<String, String> before = oom.shown();
-        node.write(podPath(1), "cgroup.events", "populated 0\nfrozen 0\n");
+        node.write(POD, "cgroup.events", "populated 0\nfrozen 0\n");
         oom.restart();
         node.pods.clear();
         oom.shown();
@@ -279,9 +287,10 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void keepsTheTimeOfTheLastOom() {
-        oom.twoContainers("max");
-        oom.killAndSettle(containerPath(1, 1));
-        Map<String, Instant> expected = Map.of("api", node.sampler.ooms().get(0).time());
+        oom.twoContainers();
+        oom.killAndSettle(API);
+        Map<String, Instant> expected =
+                Map.of("api", node.sampler.ooms().getFirst().time());
         assertEquals(expected, oom.lastOoms());
         oom.restartAndSettle();
         assertEquals(expected, oom.lastOoms());
@@ -289,8 +298,8 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void aKillInALongDowntimeHasNoTimeWithoutTheLog() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.twoContainers();
+        oom.killAtOwnLimit(API);
         node.clock.advance(Duration.ofDays(3));
         oom.restartAndSettle();
 
@@ -302,9 +311,9 @@ class OomRestartTest extends NodeScenario {
     @ParameterizedTest
     @ValueSource(ints = {3, 30})
     void aDeletedPodDoesNotGetTheOomOfAnUnseenOne(int secondsDown) {
-        oom.twoContainers("max");
-        oom.ownLimit(oom.container(2, 3, "max", MEBI_20), 1);
-        oom.remove(podPath(1));
+        oom.twoContainers();
+        oom.killAtOwnLimit(oom.container(2, 3));
+        oom.remove(POD);
         oom.remove(podPath(2));
         node.clock.advance(Duration.ofSeconds(secondsDown));
         oom.restartAndSettle();
@@ -315,15 +324,15 @@ class OomRestartTest extends NodeScenario {
     /** The slice waits for the new kill, and only then assigns those of the downtime. */
     @Test
     void aKillJustAfterTheStartDoesNotGiveThoseOfUnseenPodsToADeletedOne() {
-        oom.twoContainers("max");
-        oom.ownLimit(oom.container(2, 3, "max", MEBI_20), 1);
-        String running = oom.container(3, 4, "max", MEBI_20);
-        oom.remove(podPath(1));
+        oom.twoContainers();
+        oom.killAtOwnLimit(oom.container(2, 3));
+        String running = oom.container(3, 4);
+        oom.remove(POD);
         oom.remove(podPath(2));
         node.clock.advance(Duration.ofSeconds(30));
         oom.restart();
         for (int tick = 0; tick < 3; tick++) {
-            oom.oom(running, running, 1, false);
+            oom.atLimitOf(running).killsOneProcessOf(running);
             oom.tick();
         }
         oom.settle();
@@ -335,14 +344,14 @@ class OomRestartTest extends NodeScenario {
 
     @Test
     void aKillJustBeforeTheStopDoesNotAttractThoseOfUnseenPods() {
-        oom.twoContainers("max");
-        node.write(containerPath(1, 1), "memory.oom.group", "0\n");
-        oom.oom(containerPath(1, 1), containerPath(1, 1), 1, false);
+        oom.twoContainers();
+        node.write(API, "memory.oom.group", "0\n");
+        oom.atLimitOf(API).killsOneProcessOf(API);
         new SavedState(node.sampler).markUnsaved(); // as when the agent stops
         oom.tick();
-        String unseen = oom.container(2, 3, "max", MEBI_20);
-        oom.oom(unseen, unseen, 1, false);
-        oom.remove(podPath(1));
+        String unseen = oom.container(2, 3);
+        oom.atLimitOf(unseen).killsOneProcessOf(unseen);
+        oom.remove(POD);
         oom.remove(podPath(2));
         node.clock.advance(Duration.ofSeconds(30));
         oom.restartAndSettle();
@@ -355,12 +364,12 @@ class OomRestartTest extends NodeScenario {
     @ParameterizedTest
     @CsvSource({"0, false", "1, false", "2, false", "3, false", "0, true", "1, true", "2, true", "3, true"})
     void aStopSoonAfterAKillKeepsItsCause(int ticks, boolean isReadBeforeRemoval) {
-        oom.twoContainers("max");
+        oom.twoContainers();
         oom.settle();
-        oom.ownLimit(containerPath(1, 1), 1);
-        removeAndRestart(containerPath(1, 1), ticks, isReadBeforeRemoval);
-        oom.oom(podPath(1), containerPath(1, 2), 1, true);
-        removeAndRestart(containerPath(1, 2), ticks, isReadBeforeRemoval);
+        oom.killAtOwnLimit(API);
+        removeAndRestart(API, ticks, isReadBeforeRemoval);
+        oom.atLimitOf(POD).killsContainer(LOG);
+        removeAndRestart(LOG, ticks, isReadBeforeRemoval);
         assertEquals("2 container_limit=1", oom.shown("shop-0/api"));
         assertEquals("2 pod_limit=1", oom.shown("shop-0/log"));
     }

@@ -24,13 +24,13 @@ class OomSavesTest extends NodeScenario {
 
     @BeforeEach
     void makeNode() {
-        oom.twoContainers("max");
-        oom.ownLimit(containerPath(1, 1), 1);
+        oom.twoContainers();
+        oom.killAtOwnLimit(containerPath(1, 1));
         oom.ticks(12);
     }
 
     private String startJob(int run) {
-        String path = oom.container(run, run, "max", "20971520");
+        String path = oom.container(run, run);
         node.onlyContainer(uid(run), "job-" + run, id(run), "main");
         oom.ticks(2);
         return path;
@@ -62,13 +62,13 @@ class OomSavesTest extends NodeScenario {
                         .toList());
         assertEquals(4, state.accounts().size(), "two slices, the pod and api");
         assertEquals(
-                List.of("api"), List.copyOf(state.pods().get(0).containers().keySet()));
+                List.of("api"), List.copyOf(state.pods().getFirst().containers().keySet()));
     }
 
     @Test
     void countsAKillOnceInAPodThatWasNeverSaved() {
         churn();
-        oom.ownLimit(startJob(30), 1);
+        oom.killAtOwnLimit(startJob(30));
 
         for (int crash = 0; crash < 2; crash++) {
             oom.restartAndSettle();
@@ -81,12 +81,12 @@ class OomSavesTest extends NodeScenario {
     /** A StatefulSet's next pod shares the counts of the deleted one, and the state has both pods. */
     @Test
     void savesTheCountsOfTwoPodsWithOneNameOnce() {
-        String neverRead = oom.container(1, 3, "max", "20971520");
-        oom.ownLimit(neverRead, 2);
+        String neverRead = oom.container(1, 3);
+        oom.killAtOwnLimit(neverRead, /* processes= */ 2);
         oom.remove(neverRead);
         oom.settle();
         oom.remove(podPath(1));
-        oom.container(2, 4, "max", "20971520");
+        oom.container(2, 4);
         node.name(uid(2), "shop-0", Map.of(id(4), "api"));
         save();
         assertEquals(2, Objects.requireNonNull(oom.kept).pods().size());
@@ -108,14 +108,14 @@ class OomSavesTest extends NodeScenario {
     @ParameterizedTest
     @ValueSource(strings = {"-first; later; backup", "first; later"})
     void anEndedContainerDoesNotGetTheKillOfALaterOne(String spec) {
-        String first = oom.container(2, 3, "max", "20971520");
+        String first = oom.container(2, 3);
         node.spec(uid(2), "db-0", PodText.pod(spec), Map.of(id(3), "first"));
         save();
-        String later = oom.container(2, 4, "max", "20971520");
+        String later = oom.container(2, 4);
         oom.remove(first);
         oom.ticks(12);
 
-        oom.ownLimit(later, 1);
+        oom.killAtOwnLimit(later);
         oom.remove(later);
         oom.restart();
         node.pods.clear();
@@ -126,11 +126,11 @@ class OomSavesTest extends NodeScenario {
 
     @Test
     void anInitContainerGetsItsKillInAShortRestart() {
-        String init = oom.container(2, 3, "max", "20971520");
+        String init = oom.container(2, 3);
         node.spec(uid(2), "db-0", PodText.pod("-migrate; db"), Map.of(id(3), "migrate"));
         save();
 
-        oom.ownLimit(init, 1);
+        oom.killAtOwnLimit(init);
         oom.remove(init);
         oom.restartAndSettle();
 

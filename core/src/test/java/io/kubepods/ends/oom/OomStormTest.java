@@ -100,7 +100,7 @@ class OomStormTest extends NodeScenario {
     }
 
     private Map<Integer, Long> shown(boolean kills) {
-        return node.sampler.sample(model -> {
+        return node.sampler.sample(_ -> {
             Map<Integer, Long> shown = new TreeMap<>();
             List<OomSeries> all = new ArrayList<>(node.sampler.oomTotals().containers());
             all.addAll(node.sampler.oomTotals().pods());
@@ -224,7 +224,7 @@ class OomStormTest extends NodeScenario {
             if (random.nextBoolean()) {
                 oom.tick();
             }
-            oom.ownLimit(containerPath(pod, 1000 + i), 2);
+            oom.killAtOwnLimit(containerPath(pod, 1000 + i), /* processes= */ 2);
             expected++;
             if (random.nextBoolean()) {
                 oom.tick();

@@ -65,10 +65,10 @@ class HostileCgroupsTest implements CgroupListener {
     private void cgroup(String path) {
         String at = ROOT.toString();
         for (String name : path.split("/", -1)) {
-            directories.computeIfAbsent(at, made -> new HashMap<>()).computeIfAbsent(name, made -> ++lastInode);
+            directories.computeIfAbsent(at, _ -> new HashMap<>()).computeIfAbsent(name, _ -> ++lastInode);
             at += "/" + name;
         }
-        directories.computeIfAbsent(at, made -> new HashMap<>());
+        directories.computeIfAbsent(at, _ -> new HashMap<>());
     }
 
     @Override

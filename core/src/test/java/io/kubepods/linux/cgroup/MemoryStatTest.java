@@ -54,7 +54,7 @@ class MemoryStatTest extends FlatKeyedLies<MemoryStat> {
 
     @Test
     void readingASkippedKeySaysWhatToChange() {
-        FlatKeyed<MemoryStat> file = new FlatKeyed<>(new FlatKeyed.Keys<>(MemoryStat.class, key -> false));
+        FlatKeyed<MemoryStat> file = new FlatKeyed<>(new FlatKeyed.Keys<>(MemoryStat.class, _ -> false));
         assertEquals(
                 "The value of PGREFILL is not stored. Mark the key as STORED in MemoryStat.",
                 assertThrows(IllegalArgumentException.class, () -> file.get(MemoryStat.PGREFILL))

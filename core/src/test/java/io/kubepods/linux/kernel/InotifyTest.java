@@ -74,7 +74,7 @@ class InotifyTest {
     void saysThatSomeWereLost() throws IOException {
         // In one read, because the kernel returns a number only to the first read.
         int queued = Integer.parseInt(Files.readAllLines(Path.of("/proc/sys/fs/inotify/max_queued_events"))
-                .get(0));
+                .getFirst());
         inotify.watch(new KernelDirectory(directory));
         Path made = directory.resolve("a");
         for (int i = 0; i < queued; i++) {

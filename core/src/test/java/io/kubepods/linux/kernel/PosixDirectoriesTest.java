@@ -79,9 +79,9 @@ class PosixDirectoriesTest {
         KernelDirectory kept = KernelDirectory.bound(pod);
         list(posix, kept);
         Files.delete(pod);
-        assertEquals(-Errno.ENOENT, posix.list(kept, (inode, names, from, to) -> {}));
+        assertEquals(-Errno.ENOENT, posix.list(kept, (_, _, _, _) -> {}));
         Files.createDirectory(pod);
-        assertEquals(-Errno.ENOENT, posix.list(kept, (inode, names, from, to) -> {}), "another one");
+        assertEquals(-Errno.ENOENT, posix.list(kept, (_, _, _, _) -> {}), "another one");
         posix.close(kept);
         assertEquals(Map.of(), list(posix, kept));
         posix.close(kept);
@@ -92,7 +92,7 @@ class PosixDirectoriesTest {
     void errnos() throws IOException {
         Files.writeString(directory.resolve("file"), "x");
         List<String> found = new ArrayList<>();
-        KernelDirectories.Subdirectory each = (inode, names, from, to) -> found.add("?");
+        KernelDirectories.Subdirectory each = (_, _, _, _) -> found.add("?");
         KernelDirectory top = KernelDirectory.bound(directory);
         assertEquals(-Errno.ENOENT, posix.list(top.child("absent"), each));
         KernelDirectory file = top.child("file");

@@ -214,7 +214,7 @@ class PosixFilesTest {
         for (int i = 0; i < 3; i++) {
             assertEquals("1\n", read(tick));
             assertEquals("2\n", read(scrape));
-            assertEquals(0, posix.list(tick.directory, (inode, names, from, to) -> {}));
+            assertEquals(0, posix.list(tick.directory, (_, _, _, _) -> {}));
         }
         OpenDescriptors.assertNone(posix, directory);
     }
@@ -292,7 +292,7 @@ class PosixFilesTest {
         read(file);
         for (int round = 0; round < 2; round++) {
             for (KernelDirectory each : directories) {
-                assertEquals(0, posix.list(each, (inode, names, from, to) -> {}));
+                assertEquals(0, posix.list(each, (_, _, _, _) -> {}));
             }
         }
         assertEquals(4, posix.keptFiles() + posix.keptDirectories());
@@ -308,7 +308,7 @@ class PosixFilesTest {
         Path pod = Files.createDirectory(directory.resolve("pod"));
         Files.writeString(pod.resolve("cpu.max"), "before\n");
         KernelDirectory kept = KernelDirectory.bound(pod);
-        posix.list(kept, (inode, names, from, to) -> {});
+        posix.list(kept, (_, _, _, _) -> {});
         Files.move(pod, directory.resolve("moved"));
         Files.createDirectory(pod);
         Files.writeString(pod.resolve("cpu.max"), "after\n");
@@ -334,8 +334,7 @@ class PosixFilesTest {
         Files.writeString(directory.resolve(name).resolve(name), "x\n");
         KernelDirectory top = new KernelDirectory(directory);
         List<String> found = new ArrayList<>();
-        assertEquals(
-                0, posix.list(top, (inode, names, from, to) -> found.add(new String(names, from, to - from, UTF_8))));
+        assertEquals(0, posix.list(top, (_, names, from, to) -> found.add(new String(names, from, to - from, UTF_8))));
         assertEquals(List.of(name), found);
         assertEquals("x\n", read(new KernelFile(top.child(name), new KernelFile.Name(name), Use.RARELY)));
         posix.close(top);
@@ -352,7 +351,7 @@ class PosixFilesTest {
         Files.createDirectories(path);
         Files.writeString(path.resolve("f"), "deep\n");
         assertEquals("deep\n", read(new KernelFile(at, new KernelFile.Name("f"), Use.RARELY)));
-        assertEquals(0, posix.list(at, (inode, names, from, to) -> {}));
+        assertEquals(0, posix.list(at, (_, _, _, _) -> {}));
         posix.close(at);
     }
 

@@ -67,9 +67,9 @@ class RealCgroupTest {
     void aKeptDirectoryOfARemovedCgroupIsGone() throws IOException {
         KernelDirectory directory = KernelDirectory.bound(cgroup);
         KernelFile file = new KernelFile(directory, CPU_STAT, Use.EVERY_SCRAPE);
-        assertEquals(0, posix.list(directory, (inode, names, from, to) -> {}));
+        assertEquals(0, posix.list(directory, (_, _, _, _) -> {}));
         Files.delete(cgroup);
-        assertEquals(-Errno.ENOENT, posix.list(directory, (inode, names, from, to) -> {}));
+        assertEquals(-Errno.ENOENT, posix.list(directory, (_, _, _, _) -> {}));
         Files.createDirectory(cgroup);
         assertTrue(posix.read(file, 0, text) < 0, "another cgroup of the same name");
         posix.close(directory);
@@ -85,7 +85,7 @@ class RealCgroupTest {
         try {
             KernelDirectory directory = KernelDirectory.bound(cgroup);
             long inode = (Long) Files.getAttribute(child, "unix:ino");
-            assertEquals(0, posix.list(directory, (id, names, from, to) -> {
+            assertEquals(0, posix.list(directory, (id, _, from, to) -> {
                 assertEquals(inode, id);
                 assertEquals("child".length(), to - from);
             }));

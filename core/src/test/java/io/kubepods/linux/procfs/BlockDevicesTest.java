@@ -27,12 +27,12 @@ class BlockDevicesTest {
     private Map<Integer, String> after(KernelFiles files) {
         ErrorCounts readErrors = new ErrorCounts("read");
         devices.read(new ValueReader(files, readErrors, new ErrorCounts("malformed")), 0);
-        readErrors.forEach((kind, count) -> errors.add(kind.toString()));
+        readErrors.forEach((kind, _) -> errors.add(kind.toString()));
         return devices.names();
     }
 
     private Map<Integer, String> after(String text) {
-        return after((file, offset, into) -> {
+        return after((_, offset, into) -> {
             byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
             int length = Math.min(bytes.length - (int) offset, PIECE);
             System.arraycopy(bytes, (int) offset, into, 0, length);
@@ -67,9 +67,9 @@ class BlockDevicesTest {
     @Test
     void anUnreadableFileChangesNothing() {
         Map<Integer, String> names = after(HEADER + "   8        0   52428800 sda\n");
-        assertEquals(names, after((file, offset, into) -> -Errno.EMFILE));
+        assertEquals(names, after((_, _, _) -> -Errno.EMFILE));
         assertEquals(1, errors.size());
-        assertEquals(Map.of(), after((file, offset, into) -> -Errno.ENOENT));
+        assertEquals(Map.of(), after((_, _, _) -> -Errno.ENOENT));
         assertEquals(1, errors.size());
     }
 }

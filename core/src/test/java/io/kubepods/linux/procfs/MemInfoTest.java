@@ -20,7 +20,7 @@ class MemInfoTest {
     private final ErrorCounts malformed = new ErrorCounts("malformed");
 
     private void says(String text) {
-        read((file, offset, into) -> {
+        read((_, _, into) -> {
             byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
             System.arraycopy(bytes, 0, into, 0, bytes.length);
             return bytes.length;
@@ -35,8 +35,8 @@ class MemInfoTest {
 
     private int errors() {
         int[] count = {0};
-        readErrors.forEach((kind, errors) -> count[0]++);
-        malformed.forEach((kind, errors) -> count[0]++);
+        readErrors.forEach((_, _) -> count[0]++);
+        malformed.forEach((_, _) -> count[0]++);
         return count[0];
     }
 
@@ -72,9 +72,9 @@ class MemInfoTest {
 
     @Test
     void trouble() {
-        read((file, offset, into) -> -Errno.ENOENT);
+        read((_, _, _) -> -Errno.ENOENT);
         assertEquals(0, errors());
-        read((file, offset, into) -> -Errno.EACCES);
+        read((_, _, _) -> -Errno.EACCES);
         assertEquals(1, errors());
         assertEquals(Value.ABSENT, memInfo.total());
     }

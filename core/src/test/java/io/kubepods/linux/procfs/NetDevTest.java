@@ -62,7 +62,7 @@ class NetDevTest extends LiesToTheParser {
         assertEquals(
                 List.of(48_211_903_377L, 41_320_017L, 11L, 212L, 21_700_319_284L, 30_218_843L, 17L, 18L),
                 List.of(NetDev.Counter.values()).stream()
-                        .map(devices.interfaces().get(0)::get)
+                        .map(devices.interfaces().getFirst()::get)
                         .toList());
     }
 
@@ -93,7 +93,7 @@ class NetDevTest extends LiesToTheParser {
     void inPieces() {
         assertEquals(List.of("eth0", "net1"), names(HEADERS + ETH0, NET1));
         assertEquals(List.of("eth0", "net1"), names(HEADERS + ETH0, ETH0.replace("48", "99") + NET1));
-        assertEquals(48_211_903_377L, devices.interfaces().get(0).get(NetDev.Counter.RECEIVED_BYTES));
+        assertEquals(48_211_903_377L, devices.interfaces().getFirst().get(NetDev.Counter.RECEIVED_BYTES));
     }
 
     @Test

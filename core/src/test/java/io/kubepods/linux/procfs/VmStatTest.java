@@ -30,7 +30,7 @@ class VmStatTest {
     }
 
     private static KernelFiles saying(String text) {
-        return (file, offset, into) -> {
+        return (_, _, into) -> {
             byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
             System.arraycopy(bytes, 0, into, 0, bytes.length);
             return bytes.length;
@@ -48,13 +48,13 @@ class VmStatTest {
         assertEquals(7, oomKillsAfter(saying("oom_kill 7\n")));
         assertEquals(Value.ABSENT, oomKillsAfter(saying("pgfault 12\n")));
         assertEquals(7, oomKillsAfter(saying("oom_kill 7\n")));
-        assertEquals(Value.ABSENT, oomKillsAfter((file, offset, into) -> -Errno.ENOENT));
+        assertEquals(Value.ABSENT, oomKillsAfter((_, _, _) -> -Errno.ENOENT));
         assertEquals(Map.of(), errors);
     }
 
     @Test
     void trouble() {
-        assertEquals(Value.ABSENT, oomKillsAfter((file, offset, into) -> -Errno.EACCES));
+        assertEquals(Value.ABSENT, oomKillsAfter((_, _, _) -> -Errno.EACCES));
         assertEquals(1, errors.size());
         assertEquals(Value.ABSENT, oomKillsAfter(saying("oom_kill 7")));
         assertEquals(2, errors.size());

@@ -269,7 +269,7 @@ class ExpectedTest {
     @Test
     void theOomKillerTakesTheContainerAsOneSince128() {
         PodSpec pod = PodText.pod(ORDER_API);
-        ContainerSpec container = pod.containers().get(0);
+        ContainerSpec container = pod.containers().getFirst();
         for (Object[] row : new Object[][] {
             {27, false, "0"},
             {31, false, "1"},
@@ -447,7 +447,7 @@ class ExpectedTest {
     void criDockerd() {
         PodSpec pod = PodText.pod(ORDER_API);
         Map<EnforcedFile, Expectation> files =
-                byFile(Expected.of(pod, pod.containers().get(0), minor(30), false, false));
+                byFile(Expected.of(pod, pod.containers().getFirst(), minor(30), false, false));
         assertEquals("0 or 1", accepted(files, EnforcedFile.MEMORY_OOM_GROUP));
         assertEquals("0 or max", accepted(files, EnforcedFile.MEMORY_SWAP_MAX));
         assertEquals("max", accepted(files, EnforcedFile.MEMORY_HIGH));
@@ -461,7 +461,7 @@ class ExpectedTest {
         assertEquals(QosClass.GUARANTEED, QosClass.of(pod));
         assertEquals(QosClass.BURSTABLE, QosClass.computed(pod));
         assertEquals("-997 to 1000", accepted(first(pod, UNKNOWN), EnforcedFile.OOM_SCORE_ADJ));
-        assertEquals(0, SpecFindings.of(pod, pod.containers().get(0)).size());
+        assertEquals(0, SpecFindings.of(pod, pod.containers().getFirst()).size());
     }
 
     @Test

@@ -27,7 +27,7 @@ class ShownPodsTest extends NodeScenario {
         node.remove(podPath(2));
         node.tick();
 
-        ShownPods shown = fieldsOf(node.sample(model -> model), ShownPods.class).get(0);
+        ShownPods shown = fieldsOf(node.sample(model -> model), ShownPods.class).getFirst();
         assertEquals("[shop/job-3]", shown.pods().toString());
         assertEquals(
                 List.of(1, 1),

@@ -73,7 +73,7 @@ class EvictionOrderTest {
         List<String> expected = new ArrayList<>();
         List<Candidate> left = new ArrayList<>(pods);
         while (!left.isEmpty()) {
-            Candidate victim = left.get(0);
+            Candidate victim = left.getFirst();
             for (Candidate other : left) {
                 boolean otherAbove = other.workingSet() > other.request();
                 boolean victimAbove = victim.workingSet() > victim.request();

@@ -45,23 +45,24 @@ class OomScoreAdjTest {
     @Test
     void aNodeCriticalPodIsKeptWhateverItRequests() {
         PodSpec critical = pod("c; priority=2000001000 class=system-node-critical");
-        assertEquals(-997, OomScoreAdj.of(critical, critical.containers().get(0), 8 * GIB));
+        assertEquals(-997, OomScoreAdj.of(critical, critical.containers().getFirst(), 8 * GIB));
         PodSpec named = pod("c; priority=0 class=system-node-critical");
-        assertEquals(1_000, OomScoreAdj.of(named, named.containers().get(0), 8 * GIB), "the name alone is not enough");
+        assertEquals(
+                1_000, OomScoreAdj.of(named, named.containers().getFirst(), 8 * GIB), "the name alone is not enough");
         PodSpec cluster = pod("c; priority=2000000000 class=system-cluster-critical");
-        assertEquals(1_000, OomScoreAdj.of(cluster, cluster.containers().get(0), 8 * GIB));
+        assertEquals(1_000, OomScoreAdj.of(cluster, cluster.containers().getFirst(), 8 * GIB));
         PodSpec fromFile = pod("c; static class=system-node-critical");
-        assertEquals(-997, OomScoreAdj.of(fromFile, fromFile.containers().get(0), 8 * GIB));
+        assertEquals(-997, OomScoreAdj.of(fromFile, fromFile.containers().getFirst(), 8 * GIB));
     }
 
     /** A sidecar must not be killed before the containers that it serves. */
     @Test
     void aSidecarIsNoLikelierToDieThanTheLeastOfTheContainers() {
         PodSpec pod = pod("+proxy mem=100Mi; app mem=4Gi; log mem=2Gi");
-        assertEquals(750, OomScoreAdj.of(pod, pod.initContainers().get(0), 8 * GIB));
-        assertEquals(500, OomScoreAdj.of(pod, pod.containers().get(0), 8 * GIB));
+        assertEquals(750, OomScoreAdj.of(pod, pod.initContainers().getFirst(), 8 * GIB));
+        assertEquals(500, OomScoreAdj.of(pod, pod.containers().getFirst(), 8 * GIB));
         PodSpec large = pod("+proxy mem=6Gi; app mem=1Gi");
-        assertEquals(250, OomScoreAdj.of(large, large.initContainers().get(0), 8 * GIB));
+        assertEquals(250, OomScoreAdj.of(large, large.initContainers().getFirst(), 8 * GIB));
     }
 
     @Test

@@ -32,7 +32,7 @@ final class Lookups {
 
     /** Reads only the series that the agents export now. */
     static String current(String aggregation, String selector, String words) {
-        return line(aggregation.formatted(now(selector, LABELS)), LABELS, words);
+        return line(aggregation.formatted(current(selector, LABELS)), LABELS, words);
     }
 
     /** Names a pod and its node, because the harm may be on only one node. A scrape may add no label node. */
@@ -51,7 +51,7 @@ final class Lookups {
     }
 
     private static String existing(String alerts) {
-        return "topk(1, " + now(pods(alerts), LABELS_OF_POD) + UNLESS_DELETED + ")";
+        return "topk(1, " + current(pods(alerts), LABELS_OF_POD) + UNLESS_DELETED + ")";
     }
 
     private static String pods(String alerts) {
@@ -59,11 +59,11 @@ final class Lookups {
     }
 
     private static String lately(String selector, List<String> labels) {
-        return "last_over_time(" + now(selector, labels) + "[" + Queries.LONG + "])";
+        return "last_over_time(" + current(selector, labels) + "[" + Queries.LONG + "])";
     }
 
     /** The arguments have numbers, so that a query can use them twice. */
-    private static String now(String selector, List<String> labels) {
+    private static String current(String selector, List<String> labels) {
         return IntStream.range(0, labels.size())
                 .mapToObj(i -> labels.get(i) + "=%[" + (i + 1) + "]q")
                 .collect(Collectors.joining(", ", selector, "}"));

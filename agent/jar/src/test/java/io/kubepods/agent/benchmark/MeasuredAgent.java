@@ -133,14 +133,15 @@ final class MeasuredAgent implements AutoCloseable {
                         .orElseThrow()
                         .toMillis()
                 / 1e3;
-        Minute now = new Minute(cpu, cpuByWork(), mib(status, "VmRSS:"), mib(status, "RssAnon:"), writtenBytes / MIB);
-        minutes.add(now);
+        Minute current =
+                new Minute(cpu, cpuByWork(), mib(status, "VmRSS:"), mib(status, "RssAnon:"), writtenBytes / MIB);
+        minutes.add(current);
         return String.format(
                 Locale.ROOT,
                 "%s: %.1f millicores, %.1f MiB",
                 name,
                 millicores(Math.max(0, minutes.size() - 2), Minute::cpu),
-                now.resident);
+                current.resident);
     }
 
     private static double mib(List<String> status, String key) {
@@ -158,7 +159,7 @@ final class MeasuredAgent implements AutoCloseable {
                     Work work = workOf(Files.readString(task.resolve("comm")).strip());
                     String ran = Files.readString(task.resolve("schedstat")).split(" ", 2)[0];
                     seconds.merge(work, Long.parseLong(ran) / 1e9, Double::sum);
-                } catch (NoSuchFileException e) {
+                } catch (NoSuchFileException _) {
                     // it has just ended
                 }
             }

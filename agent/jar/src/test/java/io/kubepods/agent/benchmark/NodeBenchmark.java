@@ -66,7 +66,7 @@ class NodeBenchmark {
             System.out.println(agent.row());
         }
         churns.forEach(churn -> System.out.println("Bytes of watch events: " + churn.eventBytes));
-        printGroups(agents.get(0).jar);
+        printGroups(agents.getFirst().jar);
     }
 
     @AfterEach
@@ -92,7 +92,7 @@ class NodeBenchmark {
         for (String format : property("formats", "TEXT")) {
             variants.add(new Variant(format, command, Format.valueOf(format)));
         }
-        Format format = variants.get(0).format;
+        Format format = variants.getFirst().format;
         addProfiles(variants, "", command, format);
         for (String checkout : property("other", "")) {
             ImageJvm other = ImageJvm.of(Path.of(checkout));

@@ -33,15 +33,12 @@ import tools.jackson.databind.node.ObjectNode;
  * The plugin's launcher against 500 agents on loopback. Each has the demo's containers, repeated to 220.
  *
  * <p>{@code -Dbenchmark.other=DIRECTORY} names another built checkout, whose plugin then runs in turn with this one. With {@code
- * -Dbenchmark.hanging=true}, every fiftieth agent hangs, including the last. With {@code -Dbenchmark.oldAgents=true}, they always send all rows.
- *
- * <p>With 500 simulated agents of 220 containers each, which share two CPUs with the plugin, {@code top -A} took 8 to 9 s on JDK 17.
+ * -Dbenchmark.hanging=true}, every fiftieth agent hangs, including the last.
  */
 class PluginBenchmark {
     private static final int NODES = 500;
     private static final int CONTAINERS = 220;
     private static final int RUNS = 4;
-    private static final boolean OLD_AGENTS = Boolean.getBoolean("benchmark.oldAgents");
     private static final boolean SOME_HANG = Boolean.getBoolean("benchmark.hanging");
     private static final List<String> CHECKOUTS = Stream.concat(
                     Stream.ofNullable(System.getProperty("benchmark.other")), Stream.of(".."))
@@ -64,12 +61,12 @@ class PluginBenchmark {
         Response node = Response.text(200, report.toString());
         NodeReport all = ReportJson.read(report.toString(), NodeReport.class);
         Map<Object, Response> byQuery = new ConcurrentHashMap<>();
-        Route rows = request -> OLD_AGENTS || request.query().isEmpty()
+        Route rows = request -> request.query().isEmpty()
                 ? node
                 : byQuery.computeIfAbsent(
-                        request.query(), query -> FirstRows.answer(request, all, PluginBenchmark::rendered));
+                        request.query(), _ -> FirstRows.answer(request, all, PluginBenchmark::rendered));
         Map<String, Route> routes =
-                Map.of("/api/v1/node", rows, "/api/v1/explain", request -> Response.text(200, explanation));
+                Map.of("/api/v1/node", rows, "/api/v1/explain", _ -> Response.text(200, explanation));
         List<HttpServer> agents = new ArrayList<>();
         try (SimulatedCluster cluster = new SimulatedCluster(directory);
                 ServerSocket hangs = new ServerSocket(0, NODES, InetAddress.getLoopbackAddress())) {
@@ -80,8 +77,8 @@ class PluginBenchmark {
                     hanging.add(name);
                     cluster.addAgent(name, hangs.getLocalPort(), "HTTP");
                 } else {
-                    agents.add(0, HttpServer.start(new ListenAddress("127.0.0.1", 0), routes, ServerSecurity.NONE));
-                    cluster.addAgent(name, agents.get(0).address().getPort(), "HTTP");
+                    agents.addFirst(HttpServer.start(new ListenAddress("127.0.0.1", 0), routes, ServerSecurity.NONE));
+                    cluster.addAgent(name, agents.getFirst().address().getPort(), "HTTP");
                 }
             }
             for (int run = 0; run < RUNS; run++) {

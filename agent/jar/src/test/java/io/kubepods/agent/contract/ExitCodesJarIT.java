@@ -34,9 +34,9 @@ class ExitCodesJarIT {
         codes.check();
     }
 
-    /** The image's JVM options that this JVM knows, with a heap that is too small for any agent. */
+    /** The image's JVM options, with a heap that is too small for any agent. */
     private static List<String> withoutHeap() throws IOException {
-        List<String> options = new ArrayList<>(List.of("-XX:+IgnoreUnrecognizedVMOptions"));
+        List<String> options = new ArrayList<>();
         Files.readAllLines(OPTIONS_OF_THE_IMAGE).stream()
                 .filter(line -> line.startsWith("-X") && !line.startsWith("-XX:AOTCache"))
                 .forEach(options::add);

@@ -48,7 +48,7 @@ final class AlertCluster implements AutoCloseable {
     }
 
     void pass(int minutes) throws IOException {
-        pass(minutes, second -> {});
+        pass(minutes, _ -> {});
     }
 
     @Override

@@ -35,7 +35,7 @@ final class FiringAlerts implements AutoCloseable {
     /** @param target returns the labels that the scrape adds, for the numbers of a node and of a scrape */
     FiringAlerts(Path directory, List<AlertNode> nodes, BiFunction<Integer, Integer, Map<String, String>> target)
             throws IOException, InterruptedException {
-        scrapes = nodes.get(0).scrapes.size();
+        scrapes = nodes.getFirst().scrapes.size();
         prometheus = new RunningPrometheus(directory, "", RemoteWrite.FLAG);
         prometheus.await("1", "vector(1)");
         for (int scrape = 0; scrape < scrapes; scrape++) {

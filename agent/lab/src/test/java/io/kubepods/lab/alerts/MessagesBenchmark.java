@@ -71,7 +71,7 @@ class MessagesBenchmark {
             cluster.pass(Story.MINUTES, story.script().start(cluster));
             cluster.pass(MINUTES_AFTER);
             try (FiringAlerts alerts =
-                    new FiringAlerts(own, cluster.nodes, (node, scrape) -> Map.of("instance", "node-" + node))) {
+                    new FiringAlerts(own, cluster.nodes, (node, _) -> Map.of("instance", "node-" + node))) {
                 List<Firing> found = alerts.of(Rules.WORKLOADS);
                 found.forEach(each -> each.labels().put("cluster", story.title()));
                 return found;

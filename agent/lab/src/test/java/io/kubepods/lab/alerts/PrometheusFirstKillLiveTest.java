@@ -72,7 +72,7 @@ class PrometheusFirstKillLiveTest {
         node.agent.stop();
         node.pass(300);
 
-        expectKills(1, ruler(Store.PROMETHEUS, scrape -> true));
+        expectKills(1, ruler(Store.PROMETHEUS, _ -> true));
     }
 
     @Test
@@ -94,7 +94,7 @@ class PrometheusFirstKillLiveTest {
         node.setScraperUp(true);
         node.pass(300);
 
-        expectKills(1, ruler(Store.PROMETHEUS, scrape -> true));
+        expectKills(1, ruler(Store.PROMETHEUS, _ -> true));
     }
 
     @Test
@@ -134,6 +134,6 @@ class PrometheusFirstKillLiveTest {
         node.repeat(5, 15, pod::oomKill);
         node.pass(300);
 
-        expectKills(5, ruler(Store.HOSTED, scrape -> true));
+        expectKills(5, ruler(Store.HOSTED, _ -> true));
     }
 }

@@ -23,7 +23,7 @@ class PrometheusObedientUserLiveTest {
         try (ObedientUser user = new ObedientUser(directory, seed)) {
             user.play();
             try (FiringAlerts real =
-                    new FiringAlerts(directory, user.nodes, (node, scrape) -> Map.of("instance", "node-" + node))) {
+                    new FiringAlerts(directory, user.nodes, (node, _) -> Map.of("instance", "node-" + node))) {
                 List<Firing> all = real.of(Rules.WORKLOADS);
                 for (int scrape = 0; scrape < user.alerts.size(); scrape++) {
                     assertEquals(user.alerts.get(scrape), firing(all, scrape), "scrape " + scrape);

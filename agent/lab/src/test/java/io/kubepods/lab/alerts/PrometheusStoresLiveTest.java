@@ -168,7 +168,7 @@ class PrometheusStoresLiveTest {
 
     @Test
     void theRulesOfTheManualCoverThePodsOwnCgroup() throws Exception {
-        play(Store.PROMETHEUS, rulesOfTheManual(), "essential", (node, first) -> {
+        play(Store.PROMETHEUS, rulesOfTheManual(), "essential", (node, _) -> {
             TestPod pod = node.runWithSidecar("shop", "web-0");
             String cgroup = PlainNode.podPath(3);
             pod.resize(0, 256);

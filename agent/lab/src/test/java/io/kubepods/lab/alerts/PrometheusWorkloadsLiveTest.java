@@ -146,7 +146,7 @@ class PrometheusWorkloadsLiveTest {
     void throttledBatchWorkAlertsOnlyWithAThreshold() throws Exception {
         TestPod urgent = cluster.run("Job", "shop", "export");
         urgent.annotate("kubepods-exporter/delay-threshold", "5s");
-        cluster.pass(45, Story.batch(cluster).andThen(second -> urgent.throttle(10)));
+        cluster.pass(45, Story.batch(cluster).andThen(_ -> urgent.throttle(10)));
 
         assertFired("warning throttled export 200m");
     }
@@ -162,11 +162,11 @@ class PrometheusWorkloadsLiveTest {
 
     @Test
     void aVictimAlertsIfItsNodeNeverDoes() throws Exception {
-        AlertNode node = cluster.nodes.get(0);
+        AlertNode node = cluster.nodes.getFirst();
         TestPod web = node.runUnlimited("Deployment", "shop", "web-0", 500);
         for (int run = 0; run < 10; run++) {
             TestPod build = node.runUnlimited("Job", "ci" + run, "build-0", 1_000);
-            cluster.pass(3, second -> {
+            cluster.pass(3, _ -> {
                 node.addPressure("", "cpu.pressure", 950);
                 web.main.run(100, 400);
                 build.main.run(14_000, 0);

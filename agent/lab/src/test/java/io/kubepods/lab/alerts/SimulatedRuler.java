@@ -57,7 +57,7 @@ public final class SimulatedRuler {
         for (Sample sample : samples) {
             // promtool's clock starts at 0.
             boolean isTime = sample.name().matches(".*_(timestamp|start_time)_seconds");
-            series.computeIfAbsent(selector(sample), key -> new HashMap<>())
+            series.computeIfAbsent(selector(sample), _ -> new HashMap<>())
                     .put(
                             scrapes,
                             Double.toString(sample.value() - (isTime ? start : 0))

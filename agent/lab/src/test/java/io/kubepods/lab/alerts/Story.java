@@ -31,10 +31,10 @@ record Story(String title, Script script) {
             new Story(
                     "a CronJob that is killed in each run, every 30 minutes", cluster -> cronJob(cluster, 30 * MINUTE)),
             new Story("a pod that is killed every 45 minutes", cluster -> kills(cluster, 1, 45 * MINUTE)),
-            new Story("one noisy pod with 40 neighbours", cluster -> noisyPod(cluster.nodes.get(0), 40)),
+            new Story("one noisy pod with 40 neighbours", cluster -> noisyPod(cluster.nodes.getFirst(), 40)),
             new Story(
                     "one noisy server with 40 neighbours in ten namespaces",
-                    cluster -> noisyServer(cluster.nodes.get(0), 40)),
+                    cluster -> noisyServer(cluster.nodes.getFirst(), 40)),
             new Story("twelve killed runs of a task whose pods have no owner", Story::tasks),
             new Story("a node's OOM with ten victims", Story::nodeOom),
             new Story("38 backups and builds that use their whole limit", Story::batch),
@@ -44,8 +44,8 @@ record Story(String title, Script script) {
 
     private static IntConsumer rareDelays(AlertCluster cluster) {
         List<TestPod> pods = cluster.deploy("web", 30);
-        return second -> pods.stream()
-                .filter(pod -> cluster.random.nextInt(6 * MINUTE) == 0)
+        return _ -> pods.stream()
+                .filter(_ -> cluster.random.nextInt(6 * MINUTE) == 0)
                 .forEach(pod -> pod.throttle(5));
     }
 
@@ -61,7 +61,7 @@ record Story(String title, Script script) {
                 }
             }
             if (second >= 3 * HOUR && second < 3 * HOUR + 5 * MINUTE && second % 10 == 0) {
-                pods.remove(0).delete();
+                pods.removeFirst().delete();
                 pods.addAll(cluster.deploy("web", 1));
             }
             if (second % 20 == 0) {
@@ -102,7 +102,7 @@ record Story(String title, Script script) {
                 .mapToObj(i -> node.runUnlimited("Deployment", "team" + i % 10, "web" + i + "-0", 150))
                 .toList();
         TestPod encoder = node.runUnlimited("Deployment", "media", "encoder-0", 1_000);
-        return second -> {
+        return _ -> {
             node.addPressure("", "cpu.pressure", 950);
             servers.forEach(each -> each.main.run(100, 400));
             encoder.main.run(12_000, 300);
@@ -118,7 +118,7 @@ record Story(String title, Script script) {
                 .toList();
         TestPod checkout =
                 node.runUnlimited("Deployment", "pay", "checkout-0", 1_000).withPort();
-        return second -> {
+        return _ -> {
             node.addPressure("", "cpu.pressure", 950);
             servers.forEach(each -> each.main.run(100, 400));
             checkout.main.run(28_000, 0);
@@ -142,7 +142,7 @@ record Story(String title, Script script) {
     /** The victims are workloads of five namespaces, and are killed 20 s apart. */
     static IntConsumer nodeOom(AlertCluster cluster) {
         Iterator<TestPod> victims = IntStream.range(0, 10)
-                .mapToObj(i -> cluster.nodes.get(0).run("Deployment", "team" + i % 5, "web" + i + "-0"))
+                .mapToObj(i -> cluster.nodes.getFirst().run("Deployment", "team" + i % 5, "web" + i + "-0"))
                 .toList()
                 .iterator();
         return second -> {

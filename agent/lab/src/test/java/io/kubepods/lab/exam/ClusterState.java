@@ -30,7 +30,7 @@ final class ClusterState {
     }
 
     Namespace namespace(String name) {
-        return namespaces.computeIfAbsent(name, each -> new Namespace());
+        return namespaces.computeIfAbsent(name, _ -> new Namespace());
     }
 
     static final class Namespace {

@@ -120,8 +120,8 @@ public final class Examiner {
 
     private void run(List<Trouble> wave, List<String> install)
             throws IOException, InterruptedException, ExecutionException {
-        String name = wave.get(0).wave();
-        int atOnce = wave.get(0).isInHealthyWave() ? wave.size() : TROUBLES_AT_ONCE;
+        String name = wave.getFirst().wave();
+        int atOnce = wave.getFirst().isInHealthyWave() ? wave.size() : TROUBLES_AT_ONCE;
         recorder.start(out.resolve("recordings").resolve(name));
         try {
             if (name.equals(Trouble.BEFORE_AGENT)) {
@@ -157,7 +157,7 @@ public final class Examiner {
                 "score",
                 grades.values().stream()
                         .collect(Collectors.groupingBy(
-                                grade -> grade.reasons().get(0), TreeMap::new, Collectors.counting()))
+                                grade -> grade.reasons().getFirst(), TreeMap::new, Collectors.counting()))
                         .toString());
     }
 

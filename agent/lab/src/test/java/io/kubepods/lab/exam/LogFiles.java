@@ -50,7 +50,7 @@ final class LogFiles {
             String text =
                     new String(in.readNBytes(MAX_BYTES), UTF_8).replaceAll("(?m)^(\\S+) std(?:out|err) [FP] ", "$1 ");
             return Optional.of(ExamApi.JSON.createObjectNode().put("id", id).put("text", text));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty(); // the kubelet has removed it
         }
     }

@@ -91,7 +91,7 @@ public final class Recorder {
             existing.values().forEach(object -> write(Type.ADDED, object.toString()));
         }
         var _ = summaries.scheduleAtFixedRate(this::readSummary, 0, SUMMARY_SECONDS, TimeUnit.SECONDS);
-        var unusedToo = summaries.scheduleAtFixedRate(this::readLogs, 0, LOG_SECONDS, TimeUnit.SECONDS);
+        var _ = summaries.scheduleAtFixedRate(this::readLogs, 0, LOG_SECONDS, TimeUnit.SECONDS);
     }
 
     private synchronized void readLogs() {
@@ -107,7 +107,7 @@ public final class Recorder {
             write(Type.SUMMARY, api.get(KUBELET + "/stats/summary").toString());
         } catch (IOException e) {
             System.err.println("The recording lacks a summary: " + e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // stopped
         }
     }

@@ -74,7 +74,7 @@ class KernelLabAdviceLiveTest {
                 .toList();
         runs.forEach(run -> assertTrue(run.get(Column.ROUND) < 0 || run.get(Column.GOOD) == 1, run::toString));
         return runs.stream()
-                .collect(Collectors.groupingBy(run -> run.words.get(0), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(run -> run.words.getFirst(), LinkedHashMap::new, Collectors.toList()));
     }
 
     @Test
@@ -96,7 +96,7 @@ class KernelLabAdviceLiveTest {
     @Test
     void aReplacedSnapshotIsNoPeak() throws Exception {
         Run run = Objects.requireNonNull(run("redis-server", "4 0 0 snapshots").get("snapshots"))
-                .get(0);
+                .getFirst();
 
         long limit = run.get(Column.MEMORY_LIMIT);
         assertTrue(limit > 125 && limit <= 210, run::toString);

@@ -110,6 +110,6 @@ class KernelLabComparisonTest {
     private static void assertOneComplaint(String start, String exposition) {
         List<String> complaints = complaints(exposition);
         assertEquals(1, complaints.size(), complaints.toString());
-        assertTrue(complaints.get(0).startsWith(start), complaints.get(0));
+        assertTrue(complaints.getFirst().startsWith(start), complaints.getFirst());
     }
 }

@@ -127,7 +127,7 @@ class KernelLabHeapsLiveTest {
     private static RuntimeFacts facts(Case each, Path procfs) throws IOException {
         RuntimeState state = new RuntimeState();
         state.setProcesses(RuntimeFacts.JVM, 1);
-        RuntimeProcess jvm = state.processes().get(0);
+        RuntimeProcess jvm = state.processes().getFirst();
         List<String> words =
                 List.of(Files.readString(procfs.resolve("1/cmdline")).split("\0", -1));
         jvm.setCommandLine(Objects.requireNonNull(OptionParser.ofCommandLine(words)));

@@ -98,7 +98,7 @@ class KernelLabLevelsLiveTest {
                 Feature.DRIFT, served.contains(series("kubepods_container_drift", with(KILLED, "file", "memory.max"))),
                 Feature.NETWORK, served.stream().anyMatch(name -> name.matches(NETWORK)),
                 Feature.SCORES, served.stream().anyMatch(name -> name.matches(SCORES) && !name.matches(OWN)),
-                Feature.VICTIM, told(level).get(0).has("victim")));
+                Feature.VICTIM, told(level).getFirst().has("victim")));
         assertEquals(
                 Stream.of(Feature.values())
                         .collect(Collectors.toMap(feature -> feature, feature -> feature.isServedAt(level))),
@@ -163,7 +163,7 @@ class KernelLabLevelsLiveTest {
         assertTrue(values.containsKey(series("kubepods_container_oom_last_timestamp_seconds", byItsLimit)));
 
         assertEquals(1, told(level).size());
-        JsonNode told = told(level).get(0);
+        JsonNode told = told(level).getFirst();
         assertEquals("leaker", told.path("container").asString(""));
         assertEquals("container_limit", told.path("cause").asString(""));
         assertEquals(32 << 20, told.path("limitBytes").asLong());

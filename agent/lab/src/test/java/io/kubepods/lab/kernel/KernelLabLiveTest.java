@@ -69,7 +69,7 @@ class KernelLabLiveTest {
                 .toList();
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(
-                warnings.get(0).matches("(?i).*level=warn.*memory controller is off.*cgroup_disable=memory.*"),
+                warnings.getFirst().matches("(?i).*level=warn.*memory controller is off.*cgroup_disable=memory.*"),
                 warnings::toString);
     }
 

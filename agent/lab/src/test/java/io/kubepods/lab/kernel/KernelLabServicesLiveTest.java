@@ -56,7 +56,7 @@ class KernelLabServicesLiveTest {
                 .toList();
         System.out.println(service + " " + runs);
         assertEquals(4, runs.size());
-        Run first = runs.get(0);
+        Run first = runs.getFirst();
         assertTrue(first.collections > 0 && runs.get(3).requestMib <= 0.7 * first.requestMib, runs::toString);
         assertTrue(runs.stream().allMatch(run -> run.failures == 0), runs::toString);
     }

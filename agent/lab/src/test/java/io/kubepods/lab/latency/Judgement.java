@@ -117,7 +117,7 @@ record Judgement(
             boolean hasWarned = watch(node, sampler, tick, steps, alerts);
             ContainerCpu cpu = sampler.sample(model -> Objects.requireNonNull(model.findPod(PlainNode.uid(1)))
                     .containers()
-                    .get(0)
+                    .getFirst()
                     .cpu());
             List<Problem> problems = Diagnosed.reports(sampler).node().containers().stream()
                     .filter(each -> each.pod().equals("web"))
@@ -148,9 +148,9 @@ record Judgement(
                 sampleAt = node.clock.nanos() + sampler.samplePeriods();
             }
             if (step % STEPS_PER_SCRAPE == 0) {
-                hasWarned |= sampler.sample(model -> Diagnosed.reports(sampler).problems()).stream()
+                hasWarned |= sampler.sample(_ -> Diagnosed.reports(sampler).problems()).stream()
                         .anyMatch(each -> each.pod().equals("web") && each.level() != Level.INFO);
-                sampler.sample(model -> Diagnosed.reports(sampler).alerts()).stream()
+                sampler.sample(_ -> Diagnosed.reports(sampler).alerts()).stream()
                         .map(OpenAlert::labels)
                         .filter(each -> each.mutedBy() == null)
                         .forEach(each -> alerts.putIfAbsent(
@@ -166,7 +166,7 @@ record Judgement(
                 .flatMap(each -> each.containers().stream())
                 .flatMap(each -> Stream.concat(each.settings().stream(), each.podSettings().stream()))
                 .filter(each ->
-                        each.name().equals(run.hasNeighbour() ? "requests.cpu" : "limits.cpu") && each.now() > 0)
+                        each.name().equals(run.hasNeighbour() ? "requests.cpu" : "limits.cpu") && each.inSpec() > 0)
                 .mapToLong(each -> each.recommended())
                 .max()
                 .orElse(run.limitMillis());

@@ -142,7 +142,7 @@ class ModelLatencyBenchmark {
                 "estimate is within a factor of two",
                 share(judged, each -> each.run().delay() >= 0.1, Judgement::isWithinFactorOfTwo));
         LatencyBenchmark.printAlerts(judged);
-        print("throttling counted as contention", share(judged, each -> true, each -> each.contentionEstimate() > 0));
+        print("throttling counted as contention", share(judged, _ -> true, each -> each.contentionEstimate() > 0));
     }
 
     @Test

@@ -79,7 +79,7 @@ final class ModelServer {
     /** The average use without a limit and without a neighbour, in millicores. */
     double usedMillis() throws IOException {
         recorded();
-        JsonNode rows = Run.lines(file).get(0).get("counters");
+        JsonNode rows = Run.lines(file).getFirst().get("counters");
         return rows.get(rows.size() - 1).get(0).asLong() / 100.0 / rows.size();
     }
 

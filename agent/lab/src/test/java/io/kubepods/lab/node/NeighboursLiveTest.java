@@ -34,7 +34,7 @@ class NeighboursLiveTest {
                 .filter(series -> series.contains("node_cpu_contention") || series.contains("encoder"))
                 .toList();
         assertEquals(1, alerts.size(), alerts::toString);
-        assertTrue(alerts.get(0).contains("culprit=\"lab/encoder\""), alerts::toString);
+        assertTrue(alerts.getFirst().contains("culprit=\"lab/encoder\""), alerts::toString);
         printLatencies(lab);
     }
 

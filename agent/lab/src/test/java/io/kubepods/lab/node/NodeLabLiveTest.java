@@ -274,7 +274,7 @@ class NodeLabLiveTest {
                 .toList();
         assertEquals(1, lines.size(), lines.toString());
         assertTrue(
-                lines.get(0)
+                lines.getFirst()
                         .contains(
                                 "a memory limit of 32Mi inside the container. The limit is that of the cgroup inner."),
                 lines.toString());

@@ -77,7 +77,7 @@ class OomKillsBenchmark {
         Map<String, Set<String>> killed = new HashMap<>();
         KILL.matcher(Files.readString(out.resolve("kernel")))
                 .results()
-                .forEach(kill -> killed.computeIfAbsent(kill.group(1).replace('_', '-'), uid -> new HashSet<>())
+                .forEach(kill -> killed.computeIfAbsent(kill.group(1).replace('_', '-'), _ -> new HashSet<>())
                         .add(kill.group(2)));
         Set<String> names = new HashSet<>(List.of("full-raised", "standard-raised"));
         for (String name : names) {
@@ -170,7 +170,7 @@ class OomKillsBenchmark {
             faults.add(name + " had " + kills + " kills, but only the alerts " + alerts);
         }
         int[] counts =
-                rates.computeIfAbsent(name.replaceFirst("-\\w+$", "").replace("later", "running"), phase -> new int[4]);
+                rates.computeIfAbsent(name.replaceFirst("-\\w+$", "").replace("later", "running"), _ -> new int[4]);
         counts[0] += kills;
         counts[1] +=
                 isDeleted ? 0 : Collections.frequency(pod.path("status").findValuesAsString("reason"), "OOMKilled");

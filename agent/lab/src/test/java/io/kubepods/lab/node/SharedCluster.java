@@ -45,7 +45,7 @@ final class SharedCluster {
             thread.interrupt();
             try {
                 thread.join();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }));

@@ -92,10 +92,10 @@ class TerminationsLiveTest {
             assertTrue(around.containsValue(order), order + " is not in " + around);
             orders.add(order);
             // The kubelet evicts the first pod and ranks the rest at once, so there may be no scrape in between.
-            ours.replaceAll((time, pods) ->
-                    pods.stream().filter(pod -> !pod.equals(order.get(0))).toList());
+            ours.replaceAll((_, pods) ->
+                    pods.stream().filter(pod -> !pod.equals(order.getFirst())).toList());
         }
-        assertEquals(List.of("crashing", "victim"), orders.get(0).subList(0, 2), orders.toString());
+        assertEquals(List.of("crashing", "victim"), orders.getFirst().subList(0, 2), orders.toString());
     }
 
     @Test

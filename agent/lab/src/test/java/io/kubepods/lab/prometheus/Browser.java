@@ -85,7 +85,7 @@ final class Browser implements AutoCloseable {
         while ((line = errors.readLine()) != null) {
             Matcher matcher = LISTENING.matcher(line);
             if (matcher.matches()) {
-                Thread drain = new Thread(() -> errors.lines().forEach(said -> {}), "chromium-log");
+                Thread drain = new Thread(() -> errors.lines().forEach(_ -> {}), "chromium-log");
                 drain.setDaemon(true);
                 drain.start();
                 return matcher.group(1);

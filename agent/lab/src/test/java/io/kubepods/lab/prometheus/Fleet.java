@@ -102,7 +102,7 @@ final class Fleet {
     }
 
     private void add(String original, Map<String, String> labels, long from, long to) {
-        subjects.computeIfAbsent(original, key -> new ArrayList<>()).add(new Subject(labels, from, to));
+        subjects.computeIfAbsent(original, _ -> new ArrayList<>()).add(new Subject(labels, from, to));
         words.addAll(labels.values());
     }
 
@@ -126,7 +126,7 @@ final class Fleet {
         if (name.equals(OOMS) && "recommender".equals(labels.get("container"))) {
             history = ProblemHistory.TWICE_AN_HOUR; // the demo's last seconds may have no kill
         }
-        metrics.computeIfAbsent(name, key -> new ArrayList<>())
+        metrics.computeIfAbsent(name, _ -> new ArrayList<>())
                 .add(new Original(labels, history, last, Math.max(0, last - values[0]) / values.length));
     }
 

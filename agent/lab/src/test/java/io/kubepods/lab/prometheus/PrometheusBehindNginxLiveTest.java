@@ -59,7 +59,7 @@ class PrometheusBehindNginxLiveTest {
                     assertEquals("300", advice.json().findPath("memory").asString(""), advice::toString);
                 }
                 // The limit is real.
-                cluster.run("advise deploy/" + WORKLOADS.get(0) + flags + "c".repeat(8_192))
+                cluster.run("advise deploy/" + WORKLOADS.getFirst() + flags + "c".repeat(8_192))
                         .exits(1)
                         .has("414");
             } finally {

@@ -126,14 +126,14 @@ class PrometheusCrowdLiveTest {
                         ended.incrementAndGet();
                     }
                 }
-            } catch (IOException e) {
+            } catch (IOException _) {
                 ended.incrementAndGet();
             }
         }
         for (Socket socket : idle) {
             try {
                 socket.close();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // the test is over
             }
         }
@@ -142,9 +142,9 @@ class PrometheusCrowdLiveTest {
     private static boolean isEnded(Socket socket) {
         try {
             return socket.getInputStream().read() < 0;
-        } catch (java.net.SocketTimeoutException e) {
+        } catch (java.net.SocketTimeoutException _) {
             return false;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return true;
         }
     }
@@ -169,7 +169,7 @@ class PrometheusCrowdLiveTest {
                 if (!isOver()) {
                     ended.incrementAndGet();
                 }
-            } catch (IOException e) {
+            } catch (IOException _) {
                 ended.incrementAndGet();
             }
         }

@@ -70,7 +70,7 @@ class PrometheusDemoValuesLiveTest {
 
     /** Returns the setting and its amount by workload. */
     private static Map<String, String> rows(RunningPrometheus prometheus) throws IOException, InterruptedException {
-        Dashboard cluster = Dashboard.all().get(0);
+        Dashboard cluster = Dashboard.all().getFirst();
         Map<String, String> rows = new HashMap<>();
         for (Query column : cluster.panels().get(1).queries().subList(1, 3)) {
             String suffix = column.name().equals("Mebibytes") ? "Mi" : "m";

@@ -219,7 +219,7 @@ class PrometheusDescribeNodeLiveTest {
         assertEquals(
                 Map.of(
                         "CPU of pods", 0.0,
-                        "CPU requests", row("cpu").get(0).percent,
+                        "CPU requests", row("cpu").getFirst().percent,
                         "Memory of pods",
                                 Math.floor(100
                                         * PODS.size()
@@ -237,7 +237,7 @@ class PrometheusDescribeNodeLiveTest {
             Map<String, Double> lines = by(Series::name, open("node").panel(resource.equals("cpu") ? "CPU" : "Memory"));
             lines.keySet().removeIf(name -> name.equals("used by pods") || name.endsWith(" in default"));
             assertEquals(
-                    Map.of("requests", row(resource).get(0).value, "allocatable", size("Allocatable", resource)),
+                    Map.of("requests", row(resource).getFirst().value, "allocatable", size("Allocatable", resource)),
                     lines);
         }
     }
@@ -249,9 +249,9 @@ class PrometheusDescribeNodeLiveTest {
         assertEquals(
                 Map.of(
                         "CPU requests",
-                        row("cpu").get(0).percent,
+                        row("cpu").getFirst().percent,
                         "Memory requests",
-                        row("memory").get(0).percent),
+                        row("memory").getFirst().percent),
                 columns);
     }
 

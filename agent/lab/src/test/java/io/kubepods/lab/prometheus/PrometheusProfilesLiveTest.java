@@ -55,7 +55,7 @@ class PrometheusProfilesLiveTest {
         // If a first OOM is counted only after the scrape that follows it, lean shows it one step shorter.
         new TroubledNodes(directory, Instant.ofEpochSecond(start))
                 .withDemoLead(Duration.ofSeconds(20))
-                .record(List.of("full", "lean", "essential", "verdicts"), SECONDS, (agent, second) -> {});
+                .record(List.of("full", "lean", "essential", "verdicts"), SECONDS, (_, _) -> {});
         Path copy = Files.createDirectory(directory.resolve("copy"));
         assertEquals(
                 0,

@@ -30,7 +30,7 @@ class PrometheusQueriesLiveTest {
                         && !query.endsWith("[1h])) > 0")) // PrometheusFirstKillLiveTest has both
                 .toList();
         String jobs = """
-                - {job_name: agent, static_configs: [{targets: ['127.0.0.1:%d']}]}
+                - {job_name: agent, static_configs: [{targets: ['127.0.0.1:%d'], labels: {node: aks-general-0}}]}
                 - {job_name: cadvisor, metrics_path: /metrics/cadvisor, static_configs: [{targets: ['127.0.0.1:%<d']}]}
                 """;
         try (RunningJar demo = RunningJar.start("--demo", "--metrics.profile=" + profile);

@@ -61,13 +61,13 @@ class PrometheusTopWorkloadsLiveTest {
     }
 
     private static String panel(String title) {
-        Dashboard cluster = Dashboard.all().get(0);
+        Dashboard cluster = Dashboard.all().getFirst();
         String query = cluster.panels().stream()
                 .filter(each -> each.title().equals(title))
                 .findAny()
                 .orElseThrow()
                 .targets()
-                .get(0)
+                .getFirst()
                 .expression();
         return cluster.expand(query).replace("$__range", "7d").replaceAll("\\$\\w+", ".*");
     }

@@ -43,7 +43,7 @@ public final class RemoteWrite {
 
     /** Samples of one series must come in the order of their time. */
     public void add(Map<String, String> labels, long second, double value) {
-        NavigableMap<Long, Long> samples = series.computeIfAbsent(labels, key -> new TreeMap<>());
+        NavigableMap<Long, Long> samples = series.computeIfAbsent(labels, _ -> new TreeMap<>());
         samples.put(second, Double.doubleToLongBits(value));
         samples.put(second + stepSeconds, STALE);
     }

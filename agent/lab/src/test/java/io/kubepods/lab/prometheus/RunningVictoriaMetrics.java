@@ -60,7 +60,7 @@ final class RunningVictoriaMetrics implements AutoCloseable {
         URI uri = URI.create(url() + "/api/v1/query?query=" + URLEncoder.encode(expression, UTF_8));
         try (InputStream body = uri.toURL().openStream()) {
             return new ObjectMapper().readTree(body);
-        } catch (ConnectException e) {
+        } catch (ConnectException _) {
             return new ObjectMapper().missingNode(); // still starting
         }
     }

@@ -120,8 +120,8 @@ final class TsdbBlock implements AutoCloseable {
     }
 
     private void post(String name, String value, byte[] id) {
-        postings.computeIfAbsent(name, key -> new HashMap<>())
-                .computeIfAbsent(value, key -> new ByteArrayOutputStream())
+        postings.computeIfAbsent(name, _ -> new HashMap<>())
+                .computeIfAbsent(value, _ -> new ByteArrayOutputStream())
                 .writeBytes(id);
     }
 

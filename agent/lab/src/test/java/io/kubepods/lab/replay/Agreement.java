@@ -66,7 +66,7 @@ final class Agreement {
                         .map(Problem::id))
                 + ", incidents: "
                 + distinct(incidents.incidents().stream()
-                        .map(each -> each.problems().get(0).id()));
+                        .map(each -> each.problems().getFirst().id()));
         List<String> found = new ArrayList<>();
         compareWorkloads(explanation, top, found);
         compareEntries(explanation, found);
@@ -154,7 +154,7 @@ final class Agreement {
 
     private void compareIncidents(Replica pod, Incidents incidents, List<String> found) {
         for (Incidents.Incident incident : incidents.incidents()) {
-            Problem problem = incident.problems().get(0);
+            Problem problem = incident.problems().getFirst();
             if (incident.podPath().equals(pod.podPath()) && !mayMissRaise(incident, pod)) {
                 compareFix("incidents", problem, pod, found);
             }
@@ -167,7 +167,7 @@ final class Agreement {
 
     /** incidents fetches no pod for an OOM kill. So it learns of a raised limit only when the agent does, and explain drops the values first. */
     private boolean mayMissRaise(Incidents.Incident incident, Replica pod) {
-        Problem kill = incident.problems().get(0);
+        Problem kill = incident.problems().getFirst();
         return incident.oomCause() != null
                 && isWatchBehind.test(pod.podPath())
                 && pod.problems().stream()

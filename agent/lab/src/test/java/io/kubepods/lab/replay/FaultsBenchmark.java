@@ -70,7 +70,7 @@ class FaultsBenchmark {
         String text = PluginTexts.of(overview, selection);
         Mark mark = overview.causes().isEmpty()
                 ? Mark.SILENT
-                : mark(overview.causes().get(0), text.split("\n\n", -1)[1].replaceAll("\\s+", " "), culprit, cause);
+                : mark(overview.causes().getFirst(), text.split("\n\n", -1)[1].replaceAll("\\s+", " "), culprit, cause);
         marks.merge(mark, 1, Integer::sum);
         List<String> healthy = Stream.of("deployments", "statefulsets")
                 .flatMap(kind -> cluster.objects.all(kind).stream())

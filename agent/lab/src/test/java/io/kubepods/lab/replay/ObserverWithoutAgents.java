@@ -19,7 +19,7 @@ final class ObserverWithoutAgents {
     ObserverWithoutAgents(Trouble trouble, Commands commands) {
         this.trouble = trouble;
         this.commands = commands;
-        agreement = new Agreement(trouble.name(), commands, pod -> false);
+        agreement = new Agreement(trouble.name(), commands, _ -> false);
     }
 
     /**

@@ -64,7 +64,7 @@ class OverviewTest {
     @Test
     void tenTroublesFitAScreenWithEachCauseBeforeItsVictims() throws Exception {
         Map<Selection, Overview> last = new HashMap<>();
-        watch("many", (plain, now) -> {
+        watch("many", (plain, _) -> {
             if (plain.cluster.all("deployments").size() == 10
                     && plain.cluster.all("services").size() > 4) {
                 last.put(SHOP, ask(plain, SHOP));
@@ -119,8 +119,9 @@ class OverviewTest {
             }
         });
 
-        assertTrue(answers.get(0).matches("(?s).*OOM-killed.*The template has changed since.*"), answers.get(0));
-        assertFalse(answers.get(0).contains("Raise limits.memory"), answers.get(0));
+        assertTrue(
+                answers.getFirst().matches("(?s).*OOM-killed.*The template has changed since.*"), answers.getFirst());
+        assertFalse(answers.getFirst().contains("Raise limits.memory"), answers.getFirst());
     }
 
     /** The recordings have no Services, so each workload gets one for the port of its probe. */
@@ -131,7 +132,7 @@ class OverviewTest {
         Map<String, Trouble> troubles = Trouble.readAll(Lab.DIRECTORY.resolve("exam/troubles")).stream()
                 .collect(Collectors.toMap(Trouble::name, each -> each));
         Set<String> wrong = new TreeSet<>();
-        watch(wave, (plain, now) -> {
+        watch(wave, (plain, _) -> {
             Stream.of("deployments", "statefulsets")
                     .flatMap(kind -> plain.cluster.all(kind).stream())
                     .forEach(each -> plain.cluster.apply(new Change(serviceFor(each), false)));

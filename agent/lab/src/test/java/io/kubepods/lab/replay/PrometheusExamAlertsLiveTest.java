@@ -81,7 +81,7 @@ class PrometheusExamAlertsLiveTest {
 
         deliver(scrapes).forEach((namespace, messages) -> {
             boolean isHealthy = wave.isHealthyWave() || namespace.endsWith("-twin");
-            boolean isCrowded = (namespace + "/" + messages.get(0))
+            boolean isCrowded = (namespace + "/" + messages.getFirst())
                     .matches(
                             CROWDED_WAVES.getOrDefault(wave.file().getFileName().toString(), "none"));
             assertTrue(!isHealthy || isCrowded || HARMED.contains(namespace), namespace + " has got " + messages);
@@ -116,7 +116,7 @@ class PrometheusExamAlertsLiveTest {
                 for (int i = 0; i < groups; i++) {
                     JsonNode message = alertmanager.messages.take();
                     messages.computeIfAbsent(
-                                    message.at("/groupLabels/namespace").asString(""), key -> new ArrayList<>())
+                                    message.at("/groupLabels/namespace").asString(""), _ -> new ArrayList<>())
                             .add(names(message));
                 }
                 before = firing;

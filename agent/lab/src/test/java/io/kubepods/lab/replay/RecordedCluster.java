@@ -38,9 +38,8 @@ final class RecordedCluster implements ObjectSource, LogSource {
     void apply(Change change) {
         JsonNode metadata = change.object().path("metadata");
         Map<String, JsonNode> byName = objects.computeIfAbsent(
-                        change.kind().toLowerCase(Locale.ROOT).replaceFirst("ss$", "sse") + "s",
-                        each -> new TreeMap<>())
-                .computeIfAbsent(text(metadata, "namespace"), each -> new TreeMap<>());
+                        change.kind().toLowerCase(Locale.ROOT).replaceFirst("ss$", "sse") + "s", _ -> new TreeMap<>())
+                .computeIfAbsent(text(metadata, "namespace"), _ -> new TreeMap<>());
         if (change.isDeletion()) {
             byName.remove(text(metadata, "name"));
         } else {
@@ -52,9 +51,7 @@ final class RecordedCluster implements ObjectSource, LogSource {
     Collector withoutAgents(InstantSource clock) {
         AgentFinder off = CommandLine.populateCommand(new AgentFinder(), "--no-agents");
         return new Collector(
-                this,
-                new Agents(this, off, (agent, path) -> fail("asked an agent for " + path), (done, all) -> {}),
-                clock);
+                this, new Agents(this, off, (_, path) -> fail("asked an agent for " + path), (_, _) -> {}), clock);
     }
 
     List<JsonNode> all(String plural) {
@@ -103,7 +100,7 @@ final class RecordedCluster implements ObjectSource, LogSource {
     }
 
     private static Predicate<JsonNode> selector(String terms, UnaryOperator<String> pointerOfKey) {
-        Predicate<JsonNode> all = object -> true;
+        Predicate<JsonNode> all = _ -> true;
         for (String term : terms.isEmpty() ? new String[0] : terms.split(",", -1)) {
             String[] sides = term.replace("!=", "=").split("=", 2);
             JsonPointer field = JsonPointer.compile(pointerOfKey.apply(sides[0]));

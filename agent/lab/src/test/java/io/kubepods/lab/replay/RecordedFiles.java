@@ -55,7 +55,7 @@ final class RecordedFiles implements KernelFiles, KernelDirectories {
         Files.createDirectories(Path.of(path));
         directories.put(path, new LinkedHashMap<>());
         filesIn.put(path, new ArrayList<>());
-        directories.computeIfAbsent(parent(path), each -> new LinkedHashMap<>()).put(name(path), inode);
+        directories.computeIfAbsent(parent(path), _ -> new LinkedHashMap<>()).put(name(path), inode);
     }
 
     void removeDirectory(String path) {

@@ -114,7 +114,9 @@ final class Records {
     }
 
     private static String key(Termination end) {
-        return end.disruption() != null ? end.podUid() : end.containers().get(0).containerId();
+        return end.disruption() != null
+                ? end.podUid()
+                : end.containers().getFirst().containerId();
     }
 
     private static String text(Termination end) {

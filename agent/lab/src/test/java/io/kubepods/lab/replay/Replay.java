@@ -63,7 +63,7 @@ final class Replay implements AutoCloseable {
     static Result of(
             Recording recording, Map<String, Trouble> troubles, List<Long> seeds, int askInterval, Path directory) {
         try (Replay replay = new Replay(recording, troubles, seeds, askInterval, directory)) {
-            replay.run((agent, now) -> {});
+            replay.run((_, _) -> {});
             return new Result(
                     replay.faults, replay.texts(Observer::text), replay.texts(each -> each.withoutAgents.text()));
         } catch (IOException | InterruptedException e) {
@@ -90,8 +90,8 @@ final class Replay implements AutoCloseable {
             for (Variant variant : variants) {
                 variant.run(step, now);
             }
-            if (step == KernelPlayer.Step.ROUND && variants.get(0).agent.isRunning()) {
-                watcher.look(variants.get(0), node.clock.instant());
+            if (step == KernelPlayer.Step.ROUND && variants.getFirst().agent.isRunning()) {
+                watcher.look(variants.getFirst(), node.clock.instant());
             }
             if (step == KernelPlayer.Step.ROUND && now >= askAt) {
                 askAt = now + askInterval - 500;
@@ -101,7 +101,7 @@ final class Replay implements AutoCloseable {
         lines.forEach(this::play);
         for (List<Observer> ofTrouble : observers.values()) {
             ofTrouble.forEach(each ->
-                    faults.addAll(each.faults(ofTrouble.get(0), Duration.ofMillis(askInterval - ASK_INTERVAL))));
+                    faults.addAll(each.faults(ofTrouble.getFirst(), Duration.ofMillis(askInterval - ASK_INTERVAL))));
         }
     }
 
@@ -146,7 +146,9 @@ final class Replay implements AutoCloseable {
     }
 
     private String texts(Function<Observer, String> text) {
-        return observers.values().stream().map(each -> text.apply(each.get(0))).collect(Collectors.joining());
+        return observers.values().stream()
+                .map(each -> text.apply(each.getFirst()))
+                .collect(Collectors.joining());
     }
 
     @Override

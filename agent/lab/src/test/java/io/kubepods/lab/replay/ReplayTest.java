@@ -67,7 +67,7 @@ class ReplayTest {
     @Test
     void theAnswersOfTwoWavesAreRight() throws IOException {
         String expected = Files.readString(Lab.DIRECTORY.resolve("exam/answers.txt"));
-        for (Replay.Result result : replay("on-call|cpu", recording -> List.of(), true)) {
+        for (Replay.Result result : replay("on-call|cpu", _ -> List.of(), true)) {
             for (String answer : result.texts().split("(?m)^(?==== )", -1)) {
                 assertTrue(
                         GoldenFile.UPDATE || expected.contains(answer),
@@ -80,7 +80,7 @@ class ReplayTest {
     @Test
     @Tag("long")
     void everyAnswerIsRight() throws IOException {
-        List<Replay.Result> results = replay(ONLY, recording -> List.of(1L), true);
+        List<Replay.Result> results = replay(ONLY, _ -> List.of(1L), true);
         if (ONLY.isEmpty()) {
             GoldenFile.check(
                     Lab.DIRECTORY.resolve("exam/answers.txt"),

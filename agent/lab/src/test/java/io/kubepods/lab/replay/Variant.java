@@ -113,16 +113,14 @@ final class Variant implements AutoCloseable {
                 node,
                 node.root.resolve("state-" + seed),
                 () -> node.samplerBuilder()
-                        .files(real -> files)
-                        .directories(real -> files)
+                        .files(_ -> files)
+                        .directories(_ -> files)
                         .room(new HeapCapacity(Long.MAX_VALUE))
                         .build(pods.source()));
         agent.useDiskSpace(() -> diskSpace);
         withoutAgents = cluster.withoutAgents(node.clock);
         collector = new Collector(
-                cluster,
-                new Agents(cluster, new AgentFinder(), (pod, path) -> get(path), (done, all) -> {}),
-                node.clock);
+                cluster, new Agents(cluster, new AgentFinder(), (_, path) -> get(path), (_, _) -> {}), node.clock);
     }
 
     private Delay delay() {
@@ -146,7 +144,7 @@ final class Variant implements AutoCloseable {
     List<OngoingProblem> problems() {
         if (problems == null) {
             problems = agent.sampler()
-                    .sample(model -> Diagnosed.reports(agent.sampler()).problems());
+                    .sample(_ -> Diagnosed.reports(agent.sampler()).problems());
         }
         return problems;
     }
@@ -258,7 +256,7 @@ final class Variant implements AutoCloseable {
     }
 
     private JsonNode nodeStatus() {
-        return cluster.all("nodes").get(0).path("status");
+        return cluster.all("nodes").getFirst().path("status");
     }
 
     private void publish(PodEvent event) {

@@ -72,8 +72,8 @@ final class Completeness {
         List<Agents.Member> kept = new ArrayList<>();
         int length = 0;
         for (List<Agents.Member> members : daemonSets) {
-            length += members.get(0).namespace().length()
-                    + members.get(0).daemonSet().length();
+            length += members.getFirst().namespace().length()
+                    + members.getFirst().daemonSet().length();
             if (length <= ROOM_FOR_NAMES) {
                 kept.addAll(members);
             }

@@ -40,7 +40,7 @@ final class NeedHistory {
         List<String> own =
                 clusters(store, "group by (cluster) (last_over_time(kubepods_pod_info{uid=~\"" + uids + "\"}[1h]))");
         if (own.size() == 1) {
-            return own.get(0);
+            return own.getFirst();
         }
         List<String> all = clusters(store, CLUSTERS);
         if (!all.stream().allMatch(String::isEmpty)) {
@@ -95,7 +95,7 @@ final class NeedHistory {
     }
 
     private static String selector(List<WorkloadNeeds> workloads) {
-        WorkloadNeeds first = workloads.get(0);
+        WorkloadNeeds first = workloads.getFirst();
         if (!workloads.stream().allMatch(each -> each.namespace.equals(first.namespace))) {
             return "namespace!=\"\"";
         }

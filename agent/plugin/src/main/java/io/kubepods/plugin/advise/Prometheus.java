@@ -245,7 +245,8 @@ public final class Prometheus {
                 .filter(each -> !each.startsWith("PromQL info"))
                 .toList();
         if (answer.path("isPartial").asBoolean(false) || !warnings.isEmpty()) {
-            throw new IOException("the result may be incomplete" + (warnings.isEmpty() ? "" : ": " + warnings.get(0)));
+            throw new IOException(
+                    "the result may be incomplete" + (warnings.isEmpty() ? "" : ": " + warnings.getFirst()));
         }
         return answer.at("/data/result");
     }

@@ -45,7 +45,7 @@ final class CauseGroups {
                 .toList();
         for (Symptom symptom : ordered) {
             Symptom root = root(symptom);
-            groups.computeIfAbsent(key(root), key -> new ArrayList<>(List.of(root)))
+            groups.computeIfAbsent(key(root), _ -> new ArrayList<>(List.of(root)))
                     .add(symptom);
         }
     }
@@ -65,7 +65,7 @@ final class CauseGroups {
     }
 
     private static Overview.Entry entry(Key key, List<Symptom> all) {
-        Symptom root = all.get(0);
+        Symptom root = all.getFirst();
         ObjectRef subject = Objects.requireNonNullElse(key.subject, root.workload());
         return new Overview.Entry(
                 subject,

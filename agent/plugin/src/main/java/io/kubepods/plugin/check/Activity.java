@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param listening the pod's addresses; empty if they are not known
  */
 record Activity(Function<String, List<Double>> cores, List<String> listening) {
-    static final Activity UNKNOWN = new Activity(name -> List.of(), List.of());
+    static final Activity UNKNOWN = new Activity(_ -> List.of(), List.of());
 
     private static final double IDLE_CORES = 0.01;
 

@@ -338,7 +338,7 @@ final class EndProofs {
                     .fix("Give each argument its own item in command or args, or run the line with sh -c.");
         } else {
             problem.evidence(Api.says(message));
-            StartFailures.ofLowLimit(problem, message, spec);
+            StartFailures.describeIfLimitTooLow(problem, message, spec);
         }
     }
 

@@ -65,13 +65,13 @@ final class ExitHints {
         }
         return Optional.ofNullable(Api.time(Api.condition(node.json(), "Ready", "True"), "lastTransitionTime"))
                 .filter(isNear)
-                .map(readyAt -> problem.title("stopped, probably because its node restarted")
+                .map(_ -> problem.title("stopped, probably because its node restarted")
                         .suspicion("The node has booted: it became ready again at that time."))
                 .or(
                         () -> ofPod.withReason("SandboxChanged")
                                 .where(event -> isNear.test(event.last()))
                                 .newest()
-                                .filter(event -> exit.code() == LOST)
+                                .filter(_ -> exit.code() == LOST)
                                 .map(
                                         event -> problem.title(
                                                         "stopped, probably because its node or the container runtime restarted")

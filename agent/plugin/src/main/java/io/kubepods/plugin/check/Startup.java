@@ -116,7 +116,7 @@ public final class Startup implements PodCheck {
             }
         }
         if (found.isEmpty() && !creating.isEmpty()) {
-            found.add(setup(pod, creating.get(0)));
+            found.add(setup(pod, creating.getFirst()));
         }
         objects(pod.status(), "initContainerStatuses")
                 .forEach(init -> runningInit(pod, init).ifPresent(found::add));
@@ -175,7 +175,7 @@ public final class Startup implements PodCheck {
                         .build();
             }
             JsonNode main = pod.spec().at("/containers/0");
-            if (StartFailures.ofLowLimit(problem, obstacle.message(), main)) {
+            if (StartFailures.describeIfLimitTooLow(problem, obstacle.message(), main)) {
                 return problem.container(text(main, "name"), null).build();
             }
             boolean lacksSource = obstacle.reason().equals("FailedMount")

@@ -49,7 +49,7 @@ public final class TemplateDifference implements Amendment {
     }
 
     private static Problem differs(Controller owner, List<Difference> shown, List<Difference> causes) {
-        Difference first = (causes.isEmpty() ? shown : causes).get(0);
+        Difference first = (causes.isEmpty() ? shown : causes).getFirst();
         Problem.Builder problem = DIFFERS_FROM_TEMPLATE
                 .problem(causes.isEmpty() ? 0 : 5, "its " + first.setting() + " differs from the template of " + owner)
                 .container(first.container(), null);

@@ -44,7 +44,7 @@ final class EditCommand {
      * @param name the container of the problem, if it has one
      */
     static Optional<String> of(Controller workload, @Nullable String name, List<Edit> edits) {
-        Edit first = edits.get(0);
+        Edit first = edits.getFirst();
         return TemplateContainer.find(workload, first.container() == null ? name : first.container())
                 .flatMap(container -> first.isOption()
                         ? OptionCommand.of(container, first)
@@ -67,9 +67,9 @@ final class EditCommand {
             return Optional.of(setResources(first, values));
         }
         if (first.kind() == SpecField.Kind.PROBE
-                && first.path().get(0).equals("startupProbe")
+                && first.path().getFirst().equals("startupProbe")
                 && !container.spec().has("startupProbe")) {
-            return Optional.of(addStartupProbe(edits.get(0).to()));
+            return Optional.of(addStartupProbe(edits.getFirst().to()));
         }
         return values.entrySet().stream().allMatch(each -> add(each.getKey(), each.getValue()))
                 ? Optional.of(workload.kubectl("patch", "-p", patch.json().toString()))
@@ -111,7 +111,7 @@ final class EditCommand {
     /** Adds to the strategic merge patch. Returns false if the template does not allow the change. */
     private boolean add(SpecField field, String value) {
         return switch (field.kind()) {
-            case VOLUME_SIZE -> resize(field.path().get(0), value);
+            case VOLUME_SIZE -> resize(field.path().getFirst(), value);
             case SHARED_MEMORY -> addSharedMemory(value);
             case ACCEPT_THROTTLING -> accept(value);
             case OF_POD -> set(patch.spec(), field, value);

@@ -41,7 +41,7 @@ final class OptionCommand {
         boolean isSetOnce = spec.toString().indexOf(option) == spec.toString().lastIndexOf(option);
         return inVariable(container, edit)
                 .or(() -> inArgument(container, edit))
-                .filter(command -> isSetOnce)
+                .filter(_ -> isSetOnce)
                 .or(() -> override(container, edit));
     }
 

@@ -32,7 +32,7 @@ public record Collector(ObjectSource cluster, Agents agents, InstantSource clock
     /** For {@code top}. */
     public Snapshot collect(Selection selection, ContainerOrder order, int limit)
             throws IOException, InterruptedException {
-        return collect(selection, order, limit, soFar -> {});
+        return collect(selection, order, limit, _ -> {});
     }
 
     /** @param preview can get what has arrived so far, while agents have yet to answer */

@@ -2,7 +2,7 @@ package io.kubepods.plugin.fetch;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.plugin.check.scheduling.NodeFit;
+import io.kubepods.plugin.check.scheduling.NodeMatcher;
 import io.kubepods.plugin.check.scheduling.Refusal;
 import io.kubepods.plugin.fetch.OptionalLists.Listing;
 import io.kubepods.plugin.objects.Api;
@@ -52,19 +52,19 @@ final class InventoryCollector {
         if (claims.values().stream()
                 .flatMap(each -> each.values().stream())
                 .anyMatch(claim -> text(claim.json().path("status"), "phase").equals("Pending"))) {
-            add(Part.VOLUMES, new Listing("volumes", "persistentvolumes", ""), "", json -> true);
+            add(Part.VOLUMES, new Listing("volumes", "persistentvolumes", ""), "", _ -> true);
             add(
                     Part.STORAGE_CLASSES,
                     new Listing("StorageClasses", "storage.k8s.io/v1/storageclasses", ""),
                     "",
-                    json -> true);
+                    _ -> true);
         }
         if (waiting.stream().anyMatch(pod -> !pod.refusal().isEmpty())) {
-            add(Part.NODES, new Listing("nodes", "nodes", ""), "", json -> true);
+            add(Part.NODES, new Listing("nodes", "nodes", ""), "", _ -> true);
         }
         List<String> withTakenPort = waiting.stream()
                 .filter(pod -> Refusal.HOST_PORT.isIn(pod.refusal()))
-                .flatMap(pod -> new NodeFit(pod, result()).open().stream().limit(1))
+                .flatMap(pod -> new NodeMatcher(pod, result()).usable().stream().limit(1))
                 .map(Api::name)
                 .distinct()
                 .limit(MAX_NODES)
@@ -83,7 +83,7 @@ final class InventoryCollector {
                 .filter(pod -> pod.restarts() > 0 || text(pod.status(), "phase").matches("Running|Failed"))
                 .toList();
         for (Map.Entry<String, Set<String>> names : byNamespace(started, ApiPod::configMaps)) {
-            parts.computeIfAbsent(Part.CONFIG_MAPS, part -> new ArrayList<>())
+            parts.computeIfAbsent(Part.CONFIG_MAPS, _ -> new ArrayList<>())
                     .addAll(lists.byName(
                                     new Listing("edits of ConfigMaps", ObjectSource.CONFIG_MAPS, names.getKey()),
                                     names.getValue())

@@ -38,7 +38,7 @@ final class ListReader implements JsonFilter {
                                 body,
                                 in -> FACTORY.createParser(ObjectReadContext.empty(), in),
                                 new ListReader(),
-                                (item, kind) -> items.accept(item))
+                                (item, _) -> items.accept(item))
                         .path("metadata"),
                 "continue");
     }

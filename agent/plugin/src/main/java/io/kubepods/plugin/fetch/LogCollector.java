@@ -101,7 +101,7 @@ final class LogCollector {
             if (refusal.isEmpty() && clock.instant().isAfter(deadline)) {
                 refusal = "other logs took too long";
             }
-            logs.computeIfAbsent(each.pod.ref().path(), name -> new ArrayList<>())
+            logs.computeIfAbsent(each.pod.ref().path(), _ -> new ArrayList<>())
                     .add(refusal.isEmpty() ? read(each) : each.log(List.of(), refusal));
         }
         return logs;
@@ -174,7 +174,7 @@ final class LogCollector {
     private static boolean isOf(Instance instance, List<LogLine> lines) {
         Instant startedAt = Api.time(instance.exit, "startedAt");
         return startedAt == null
-                || (lines.get(0).time().isBefore(instance.endedAt().plus(INEXACT))
+                || (lines.getFirst().time().isBefore(instance.endedAt().plus(INEXACT))
                         && lines.getLast().time().isAfter(startedAt.minus(INEXACT)));
     }
 }

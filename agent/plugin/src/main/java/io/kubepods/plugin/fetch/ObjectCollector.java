@@ -147,7 +147,7 @@ final class ObjectCollector {
             Events boots = lists.events(
                     new Listing("restarts of nodes", "events", "default"),
                     "involvedObject.kind=Node,reason=Rebooted",
-                    event -> true);
+                    _ -> true);
             nodes.replaceAll((name, node) ->
                     new Described(node.json(), boots.where(event -> event.name().equals(name))));
         }
@@ -325,7 +325,7 @@ final class ObjectCollector {
         for (Controller workload : named) {
             String fields = eventsAbout(new Workload(workload.kind(), workload.name()));
             List<Controller> dependents = dependents(namespace, workload);
-            workloads.add(new Snapshot.NamedWorkload(workload, events(namespace, fields, event -> true), dependents));
+            workloads.add(new Snapshot.NamedWorkload(workload, events(namespace, fields, _ -> true), dependents));
             if (workload.kind().equals("CronJob")) {
                 addWorkloads(
                         namespace,

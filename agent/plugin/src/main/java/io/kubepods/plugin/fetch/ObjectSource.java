@@ -102,7 +102,7 @@ public interface ObjectSource {
                             "The cluster has no " + kind + " " + name + ". Check the name and the context.");
                 }
             }
-        } catch (Cluster.ForbiddenException e) {
+        } catch (Cluster.ForbiddenException _) {
             // the answer is right without this check
         }
     }

@@ -71,7 +71,7 @@ final class OptionalLists {
             if (!failures.containsKey(listing)) {
                 requests.send();
             }
-        } catch (Cluster.ForbiddenException e) {
+        } catch (Cluster.ForbiddenException _) {
             failures.put(listing, "you may not list " + resource.substring(resource.lastIndexOf('/') + 1));
         } catch (IOException e) {
             failures.put(listing, String.valueOf(e.getMessage()));

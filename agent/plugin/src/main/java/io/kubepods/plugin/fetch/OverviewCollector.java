@@ -57,7 +57,7 @@ final class OverviewCollector {
         }
         Coverage coverage = objects.withNodes(sources.agents().ask(nodes, this::ask));
         if (!troubledPods.isEmpty()) {
-            objects.addEventsByPath(selection.namespace(), troubledPods, event -> false);
+            objects.addEventsByPath(selection.namespace(), troubledPods, _ -> false);
         }
         List<ApiPod> troubled = objects.troubled(now);
         objects.addSurroundings(troubled);

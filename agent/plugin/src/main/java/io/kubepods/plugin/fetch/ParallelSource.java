@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Sends announced requests in parallel, and keeps their responses for one answer. Collectors still read one list after the other, so a failure
- * shows where it would without this class, and not at all if nothing needs that list.
+ * Fetches the lists that collectors announce in parallel, and caches them for one answer of the plugin. A failed request throws only when its
+ * list is read.
  */
 public final class ParallelSource implements ObjectSource, AutoCloseable {
-    /** Each takes a connection. */
-    private static final int AT_ONCE = 8;
+    /** The limit exists because each request takes a connection. */
+    private static final int MAX_PARALLEL_REQUESTS = 8;
 
     private static final String BY_NAME = "metadata.name=";
 
     private record Query(String resource, String namespace, String labels, String fields) {}
 
     private final ObjectSource cluster;
-    private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, ParallelSource::daemon);
+    private final ExecutorService threads = Executors.newFixedThreadPool(MAX_PARALLEL_REQUESTS, ParallelSource::daemon);
     private final Map<Query, Future<List<JsonNode>>> lists = new HashMap<>();
     private final Map<Query, Future<List<JsonNode>>> filtered = new HashMap<>();
     private final Map<String, Future<Boolean>> installed = new HashMap<>();
@@ -51,7 +51,7 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
 
     @Override
     public void announce(String resource, String namespace, String labels, String fields) {
-        lists.computeIfAbsent(new Query(resource, namespace, labels, fields), query -> start(query, json -> true));
+        lists.computeIfAbsent(new Query(resource, namespace, labels, fields), query -> start(query, _ -> true));
     }
 
     @Override
@@ -90,7 +90,7 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
         Query query = new Query(resource, namespace, labels, fields);
         Future<List<JsonNode>> announced = filtered.containsKey(query) ? filtered.remove(query) : lists.get(query);
         Optional<JsonNode> known =
-                announced == null && fields.startsWith(BY_NAME) ? inSelection(query) : Optional.empty();
+                announced == null && fields.startsWith(BY_NAME) ? findInFetchedList(query) : Optional.empty();
         if (announced != null) {
             await(announced).forEach(items);
         } else if (known.isPresent()) {
@@ -101,7 +101,7 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
     }
 
     /** Finds one object in a list by labels, such as a ReplicaSet among those of its Deployment. */
-    private Optional<JsonNode> inSelection(Query byName) throws IOException, InterruptedException {
+    private Optional<JsonNode> findInFetchedList(Query byName) throws IOException, InterruptedException {
         for (Map.Entry<Query, Future<List<JsonNode>>> each : lists.entrySet()) {
             Query other = each.getKey();
             if (other.resource.equals(byName.resource)

@@ -49,7 +49,7 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
                 pods.stream().anyMatch(pod -> text(pod.path("status"), "phase").equals("Pending"));
         boolean needsEvents = isPending || workload.template().findValue("livenessProbe") != null;
         Events events = needsEvents
-                ? objects.podEvents(target.namespace(), isPending ? "" : ",reason=Unhealthy", name -> true)
+                ? objects.podEvents(target.namespace(), isPending ? "" : ",reason=Unhealthy", _ -> true)
                 : Events.UNREADABLE;
         Rollout rollout = rollout(workload, revisions, pods, events);
         return Snapshot.of(rollout, neighbours(rollout), clock.instant());

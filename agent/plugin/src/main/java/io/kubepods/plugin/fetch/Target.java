@@ -91,7 +91,7 @@ public record Target(String namespace, String kind, String name) {
             if (!pods.isEmpty()) {
                 cluster.list(other.kind + "s", other.namespace, "", "metadata.name=" + other.name, found::add);
             }
-        } catch (Cluster.ForbiddenException e) {
+        } catch (Cluster.ForbiddenException _) {
             // The user has not meant what they may not list.
         }
         return pods.isEmpty() || (!found.isEmpty() && pods.stream().noneMatch(plain::includes)) ? other : plain;

@@ -101,7 +101,7 @@ final class TargetCollector {
         if (!ooms.isEmpty()
                 || reports.stream()
                         .anyMatch(each -> !each.value().terminations().isEmpty())) {
-            objects.addReplicaSets(deployment -> true);
+            objects.addReplicaSets(_ -> true);
         }
         addOwners(pods, workloads);
         addSurroundings(events);
@@ -131,14 +131,14 @@ final class TargetCollector {
             throw new IOException(
                     objects.notChecked().isEmpty()
                             ? "The namespace " + namespace + " has no Service " + target.name() + "."
-                            : "Cannot read " + objects.notChecked().get(0) + ".");
+                            : "Cannot read " + objects.notChecked().getFirst() + ".");
         }
-        if (!named.get(0).selector().isEmpty()) {
+        if (!named.getFirst().selector().isEmpty()) {
             sources.cluster()
                     .list(
                             "pods",
                             namespace,
-                            Requirement.joined(named.get(0).selector()),
+                            Requirement.joined(named.getFirst().selector()),
                             "",
                             json -> ListedPod.of(json).ifPresent(objects::add));
             objects.services.addBackends(namespace, sources.clock().instant());
@@ -151,7 +151,7 @@ final class TargetCollector {
         return target.isService()
                 ? objects.controllers(
                         namespace,
-                        services.behind(services.judged().get(0)).stream()
+                        services.behind(services.judged().getFirst()).stream()
                                 .map(each -> new Workload(
                                         each.workload().kind(), each.workload().name()))
                                 .distinct()
@@ -178,10 +178,10 @@ final class TargetCollector {
      */
     private static Map<String, Set<String>> podsByNode(List<ClusterPod> pods, Events events) {
         Map<String, Set<String>> byNode = new HashMap<>();
-        pods.forEach(pod -> byNode.computeIfAbsent(pod.node(), node -> new LinkedHashSet<>())
-                .add(pod.pod()));
+        pods.forEach(pod ->
+                byNode.computeIfAbsent(pod.node(), _ -> new LinkedHashSet<>()).add(pod.pod()));
         events.all()
-                .forEach(event -> byNode.computeIfAbsent(event.node(), node -> new LinkedHashSet<>())
+                .forEach(event -> byNode.computeIfAbsent(event.node(), _ -> new LinkedHashSet<>())
                         .add(event.name()));
         byNode.remove("");
         return byNode;
@@ -284,9 +284,9 @@ final class TargetCollector {
         objects.addSurroundings(troubled);
         List<Workload> workloads =
                 troubled.stream().map(pod -> pod.parsed().workload()).distinct().toList();
-        if (workloads.size() == 1 && Rollout.KINDS.contains(workloads.get(0).kind())) {
+        if (workloads.size() == 1 && Rollout.KINDS.contains(workloads.getFirst().kind())) {
             objects.addRollout(
-                    new RolloutCollector(sources.cluster(), sources.clock()), namespace, workloads.get(0), events);
+                    new RolloutCollector(sources.cluster(), sources.clock()), namespace, workloads.getFirst(), events);
         }
         LogSource logs = extras.logs();
         if (logs != null) {
@@ -324,7 +324,7 @@ final class TargetCollector {
                                 "metadata.name=" + target.name(),
                                 json -> found.add(text(json.path("metadata"), "namespace")));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Many users may list only their own namespace.
         }
         found.remove(target.namespace());
@@ -337,7 +337,7 @@ final class TargetCollector {
         return objects.controllers(
                 namespace,
                 Rollout.KINDS.stream()
-                        .filter(kind -> !name.equals(pod))
+                        .filter(_ -> !name.equals(pod))
                         .sorted()
                         .map(kind -> new Workload(kind, name))
                         .toList());

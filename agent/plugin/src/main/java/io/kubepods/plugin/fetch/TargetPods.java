@@ -49,7 +49,7 @@ final class TargetPods {
         }
         isOnePod = !objects.pods().isEmpty();
         if (isOnePod) {
-            ClusterPod pod = objects.pods().get(0).pod();
+            ClusterPod pod = objects.pods().getFirst().pod();
             sources.cluster().announce("events", target.namespace(), "", "involvedObject.kind=Pod" + eventFields());
             Stream.of(pod.controller(), pod.workload()).forEach(owner -> objects.announce(target.namespace(), owner));
             return;
@@ -67,8 +67,8 @@ final class TargetPods {
         List<Controller> named = new ObjectCollector(sources.cluster()).named(target);
         if (!needsOthers
                 && named.size() == 1
-                && Rollout.KINDS.contains(named.get(0).kind())) {
-            selecting = named.get(0);
+                && Rollout.KINDS.contains(named.getFirst().kind())) {
+            selecting = named.getFirst();
 
             new RolloutCollector(sources.cluster(), sources.clock()).announce(selecting);
             announceEvents();

@@ -49,7 +49,7 @@ final class WorkloadCollector {
         list(
                 AutoscalerProblems.AUTOSCALER,
                 autoscaler -> AutoscalerProblems.of(autoscaler, now)
-                        .ifPresent(problem -> addDependent(autoscaler.json().at("/spec/scaleTargetRef"), autoscaler)));
+                        .ifPresent(_ -> addDependent(autoscaler.json().at("/spec/scaleTargetRef"), autoscaler)));
         Set<ObjectRef> withEndedPods = withEndedPods();
         for (String kind : List.of("Deployment", "StatefulSet", "DaemonSet", "CronJob")) {
             List<Controller> kept = new ArrayList<>();

@@ -65,7 +65,7 @@ public record EntryFixes(Collector sources, @Nullable LogSource logs) {
                     .filter(each ->
                             each.id().equals(problem.id()) && Objects.equals(each.container(), problem.container()))
                     .min(Comparator.comparing(each -> !each.isSameEnd(problem)));
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException _) {
             return Optional.empty(); // the pod may be gone by now
         }
     }

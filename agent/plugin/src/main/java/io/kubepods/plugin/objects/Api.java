@@ -26,7 +26,7 @@ public final class Api {
         try {
             Instant time = OffsetDateTime.parse(text(object, field)).toInstant();
             return time.getEpochSecond() > 0 ? time : null;
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return null;
         }
     }

@@ -49,7 +49,7 @@ public record Requirement(String key, String operator, List<String> values) {
     public String toString() {
         String list = " (" + String.join(",", values) + ")";
         return switch (operator) {
-            case "In" -> values.size() == 1 ? key + "=" + values.get(0) : key + " in" + list;
+            case "In" -> values.size() == 1 ? key + "=" + values.getFirst() : key + " in" + list;
             case "NotIn" -> key + " notin" + list;
             case "DoesNotExist" -> "!" + key;
             default -> key;

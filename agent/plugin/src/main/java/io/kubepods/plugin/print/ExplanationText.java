@@ -205,7 +205,7 @@ public record ExplanationText(
             terminal.line("");
             verdict(first, hasProblem);
         }
-        Replica worst = worstFirst.get(0);
+        Replica worst = worstFirst.getFirst();
         terminal.line("Details: " + destination.plugin("explain", worst.pod(), "-n", worst.namespace()));
     }
 

@@ -55,9 +55,9 @@ final class NodeText {
 
     /** Incidents with a cause on the node are alike for any pod. */
     private static String incidents(List<Incidents.Incident> same, Instant now) {
-        Incidents.Incident last = same.get(0);
+        Incidents.Incident last = same.getFirst();
         long pods = same.stream().map(Incidents.Incident::podPath).distinct().count();
-        Problem problem = last.problems().get(0).toBuilder()
+        Problem problem = last.problems().getFirst().toBuilder()
                 .count(pods == 1 ? same.size() : 1)
                 .build();
         return (pods == 1 ? "" : pods + " pods, the last being ") + last.podPath() + ": "

@@ -103,9 +103,9 @@ public record OverviewText(
             terminal.problems(lines(entry, text, isWide || spare >= 0), List.of(entry.problem()));
         }
         terminal.line(shown.size() == all.size() ? "" : "… and " + (all.size() - shown.size()) + " more (-o wide)");
-        ObjectRef subject = all.get(0).subject();
+        ObjectRef subject = all.getFirst().subject();
         ObjectRef first = subject.kind().equals("ResourceQuota") || subject.equals(ObjectRef.node(selection.node()))
-                ? all.get(0).example()
+                ? all.getFirst().example()
                 : subject;
         terminal.line("Details: "
                 + (first.namespace().isEmpty()

@@ -106,7 +106,7 @@ public final class Terminal {
     /** Pads all columns but the last. */
     static List<String> table(List<List<String>> rows) {
         StringBuilder format = new StringBuilder();
-        for (int i = 0; !rows.isEmpty() && i < rows.get(0).size() - 1; i++) {
+        for (int i = 0; !rows.isEmpty() && i < rows.getFirst().size() - 1; i++) {
             int column = i;
             format.append("%-")
                     .append(2
@@ -136,7 +136,7 @@ public final class Terminal {
             return stty.waitFor() == 0 && size.find()
                     ? new Size(Integer.parseInt(size.group(1)), Integer.parseInt(size.group(2)))
                     : USUAL;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return USUAL; // Windows has no stty
         }
     }

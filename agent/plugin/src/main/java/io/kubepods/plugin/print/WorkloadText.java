@@ -52,7 +52,7 @@ public record WorkloadText(Terminal terminal, Destination destination, boolean s
         boolean isObserved = workload.containers().stream().anyMatch(each -> each.observedMinutes() > 0);
         Stream<String> empty = Stream.ofNullable(workload.patch())
                 .filter(patch -> patch.isEmpty())
-                .map(patch -> isObserved || workload.risk() > 0
+                .map(_ -> isObserved || workload.risk() > 0
                         ? "Nothing to change. Leave out -o patch to see why."
                         : "No advice yet. It takes ten minutes without a restart.");
         return Stream.concat(
@@ -80,7 +80,7 @@ public record WorkloadText(Terminal terminal, Destination destination, boolean s
                                     reason(each)))
                             .toList())
                     .forEach(line -> terminal.line("    " + line));
-            container.notes().stream().filter(note -> showsAll).forEach(note -> terminal.line("    " + note));
+            container.notes().stream().filter(_ -> showsAll).forEach(note -> terminal.line("    " + note));
         });
         workload.notes().forEach(note -> terminal.line("  " + note));
         terminal.line("");

@@ -126,7 +126,10 @@ final class ObedienceJudge {
     /** The documented minimums are a step of 100Mi, one core, and whole cores. */
     void checkValue() {
         Need need = user.need;
-        check(user.spec().isGuaranteed() == user.specs.get(0).isGuaranteed(), "the pod keeps its class", user.specs);
+        check(
+                user.spec().isGuaranteed() == user.specs.getFirst().isGuaranteed(),
+                "the pod keeps its class",
+                user.specs);
         if (need.kind() == Need.Kind.ENDLESS) {
             check(user.spec().limit() <= 6_000, "a worker leaves a quarter of the node", user.specs);
             return;
@@ -150,7 +153,7 @@ final class ObedienceJudge {
 
     /** All replicas have one spec, so this holds for the sum on each node too. */
     void checkPrice() {
-        Spec first = user.specs.get(0);
+        Spec first = user.specs.getFirst();
         Spec last = user.spec();
         boolean isChosen = first.request() == first.limit() || last.request() == first.request();
         check(isChosen || last.request() <= 1.5 * user.need.amount(), "a request stays near the need", user.specs);

@@ -173,7 +173,7 @@ class ManualTest {
 
     /** Returns the flags in the command's help, or none if there is no such command. */
     private static Set<String> flagsOf(String command) {
-        return HELP.computeIfAbsent(command, key -> {
+        return HELP.computeIfAbsent(command, _ -> {
             String name = command.substring(command.indexOf(' ') + 1);
             ByteArrayOutputStream help = new ByteArrayOutputStream();
             PrintStream out = new PrintStream(help, true, UTF_8);

@@ -151,7 +151,7 @@ class FloodTest extends TenantNode {
         ticks(1);
         jobs.forEach(job -> job.finish(0));
         ticks(15);
-        assertFalse(ends("bank").get(0).history().isEmpty());
+        assertFalse(ends("bank").getFirst().history().isEmpty());
     }
 
     @Test
@@ -190,7 +190,7 @@ class FloodTest extends TenantNode {
                         ends(namespace).stream().limit(1).map(Termination::pod).toList());
                 assertEquals(ends.get(namespace), counted(namespace), namespace);
             });
-            lastOom.forEach((namespace, pod) ->
+            lastOom.forEach((_, pod) ->
                     assertTrue(sampler.ooms().stream().anyMatch(oom -> oom.pod().equals(pod)), pod));
         }
     }

@@ -49,7 +49,7 @@ class JudgeTest {
         assertEquals(
                 "workload_idle",
                 requireNonNull(verdicts.bySubject().get(new ObjectRef("Deployment", "shop", "idle")))
-                        .get(0)
+                        .getFirst()
                         .id());
     }
 

@@ -76,7 +76,7 @@ final class Connection implements AutoCloseable {
         }
         try {
             tunnel = new Tunnel(address, proxy, () -> context);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
         client = create();

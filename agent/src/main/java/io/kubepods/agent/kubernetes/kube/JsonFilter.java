@@ -35,7 +35,7 @@ public interface JsonFilter {
     }
 
     static JsonFilter list(JsonFilter element, int max) {
-        return list(element, max, each -> true);
+        return list(element, max, _ -> true);
     }
 
     /** A list of objects. Only the wanted ones are kept and counted. */
@@ -57,7 +57,7 @@ public interface JsonFilter {
 
     /** An object without fields. */
     static Fields object() {
-        return new Fields(Map.of(), name -> false, JsonFilter::skip, 0);
+        return new Fields(Map.of(), _ -> false, JsonFilter::skip, 0);
     }
 
     private static JsonNode skip(JsonParser parser) {

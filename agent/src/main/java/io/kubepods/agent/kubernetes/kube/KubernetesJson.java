@@ -75,7 +75,7 @@ public final class KubernetesJson {
 
     /** @throws ApiException if the response is not a complete JSON object */
     public static ObjectNode read(InputStream response) throws IOException {
-        return read(response, (item, kind) -> {});
+        return read(response, (_, _) -> {});
     }
 
     /** Reads a list, with all fields. */

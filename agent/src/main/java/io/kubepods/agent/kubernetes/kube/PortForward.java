@@ -3,15 +3,24 @@ package io.kubepods.agent.kubernetes.kube;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.fabric8.kubernetes.client.http.WebSocket;
+import io.kubepods.agent.kubernetes.kube.Credentials.Login;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * One connection to a port of a pod, through the API server and the kubelet, for one thread. fabric8's own needs a local port or two more
@@ -21,7 +30,7 @@ import java.util.concurrent.TimeUnit;
  * (k8s.io/kubelet/pkg/cri/streaming/portforward/websocket.go, 1.34).
  */
 public final class PortForward implements WebSocket.Listener, AutoCloseable {
-    static final String PROTOCOL = "v4.channel.k8s.io";
+    private static final String PROTOCOL = "v4.channel.k8s.io";
     private static final byte DATA = 0;
     private static final int NORMAL_CLOSURE = 1_000;
 
@@ -33,22 +42,52 @@ public final class PortForward implements WebSocket.Listener, AutoCloseable {
     private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
     private int messages;
 
-    PortForward() {}
+    private PortForward() {}
+
+    static PortForward open(Connection connection, Login login, URI address, Duration timeout)
+            throws ApiException, InterruptedException {
+        PortForward forward = new PortForward();
+        try {
+            connection
+                    .clientFor(login)
+                    .getHttpClient()
+                    .newWebSocketBuilder()
+                    .uri(address)
+                    .subprotocol(PROTOCOL)
+                    .connectTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .buildAsync(forward)
+                    .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return forward;
+        } catch (ExecutionException | TimeoutException | UncheckedIOException e) {
+            forward.close();
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof WebSocketHandshakeException refusal) {
+                    throw refused(refusal.getResponse());
+                }
+            }
+            throw connection.failed(e, timeout);
+        }
+    }
+
+    private static ApiException refused(HttpResponse<?> response) {
+        String body = Objects.toString(response.body(), "");
+        String ofStatus = ErrorResponses.message(new ByteArrayInputStream(body.getBytes(UTF_8)));
+        String message = "from the API server: " + (ofStatus.isEmpty() ? body : ofStatus);
+        String retryAfter = response.headers().firstValue("Retry-After").orElse("");
+        return ErrorResponses.toException(response.statusCode(), message, /* rule= */ "", retryAfter);
+    }
 
     public void send(byte[] data, Duration timeout) throws IOException, InterruptedException {
         WebSocket open = socket.join();
-        for (long millis = 0;
-                open.queueSize() > 0;
-                millis++) { // the JDK refuses a message while the previous one is pending
+        // The JDK refuses a message while the previous one is pending.
+        for (long millis = 0; open.queueSize() > 0; millis++) {
             if (millis > timeout.toMillis()) {
                 throw new SocketTimeoutException();
             }
             Thread.sleep(1);
         }
-        open.send(ByteBuffer.allocate(1 + data.length)
-                .put(DATA)
-                .put(data)
-                .flip()); // after a failure, receive() has the reason
+        // After a failure, receive() has the reason.
+        open.send(ByteBuffer.allocate(1 + data.length).put(DATA).put(data).flip());
     }
 
     public ByteBuffer receive(Duration timeout) throws IOException, InterruptedException {

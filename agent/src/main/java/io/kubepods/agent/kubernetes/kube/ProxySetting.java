@@ -83,7 +83,7 @@ public final class ProxySetting {
     private static boolean isInSubnet(String subnet, InetSocketAddress address) {
         try {
             return new IpSubnetFilterRule(subnet, IpFilterRuleType.REJECT).matches(address);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

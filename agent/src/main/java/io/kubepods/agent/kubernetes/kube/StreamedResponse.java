@@ -33,7 +33,7 @@ record StreamedResponse(HttpResponse<?> head, InputStream body) {
     static StreamedResponse send(HttpClient client, HttpRequest request, Duration timeout)
             throws ExecutionException, TimeoutException, InterruptedException {
         BodySubscriber<InputStream> stream = BodySubscribers.ofInputStream();
-        var coming = client.consumeBytes(request, (buffers, source) -> stream.onNext(buffers));
+        var coming = client.consumeBytes(request, (buffers, _) -> stream.onNext(buffers));
         HttpResponse<AsyncBody> head;
         try {
             head = coming.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -41,7 +41,7 @@ record StreamedResponse(HttpResponse<?> head, InputStream body) {
             coming.cancel(true);
         }
         stream.onSubscribe(new Demand(head.body()));
-        var _ = head.body().done().whenComplete((nothing, failure) -> {
+        var _ = head.body().done().whenComplete((_, failure) -> {
             if (failure == null) {
                 stream.onComplete();
             } else {

@@ -69,7 +69,7 @@ final class Tunnel implements AutoCloseable {
     static boolean hasOtherAddress(String host) {
         try {
             return !addresses(host).equals(List.of(InetAddress.getByName(host)));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return false;
         }
     }
@@ -100,17 +100,13 @@ final class Tunnel implements AutoCloseable {
     }
 
     private static void start(Work work) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        work.run();
-                    } catch (IOException e) {
-                        log.debug("A tunnel has ended.", e);
-                    }
-                },
-                "tunnel");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofVirtual().name("tunnel").start(() -> {
+            try {
+                work.run();
+            } catch (IOException e) {
+                log.debug("A tunnel has ended.", e);
+            }
+        });
     }
 
     private void serve(Socket client) throws IOException {

@@ -75,7 +75,7 @@ final class EventRateLimiter {
 
     private void replace(Kind old, Kind next, long now) {
         kinds.remove(old);
-        kinds.add(0, next);
+        kinds.addFirst(next);
         if (kinds.size() > MAX_KINDS) {
             kinds.sort(Comparator.comparing(kind -> !kind.isRecent(now))); // the limits depend on the recent ones
             FAIR.trim(kinds, MAX_KINDS);

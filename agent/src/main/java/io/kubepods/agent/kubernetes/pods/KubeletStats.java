@@ -83,7 +83,7 @@ public final class KubeletStats implements AutoCloseable {
                 read();
                 firstAttempt.countDown();
             } while (!closed.await(INTERVAL.toNanos(), NANOSECONDS));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // closed
         }
     }

@@ -59,7 +59,7 @@ final class ListWatch {
     private final PodStore store;
     private final WatchErrors errors;
 
-    /** Changes were applied up to here, where the next watch starts; null if the pods must be listed first. */
+    /** The version of the last applied change, at which the next watch starts; null if the pods must be listed first. */
     volatile @Nullable String resourceVersion;
 
     /** A list may come from another API server whose cache is behind. Older lists than this are rejected. */
@@ -104,7 +104,7 @@ final class ListWatch {
         JsonNode list;
         try (ResponseBody body =
                 client.get(new ApiRequest("/api/v1/pods?" + selector + query, RULE, TIMEOUT, LIST_TIMEOUT))) {
-            list = KubernetesJson.read(body, fields, (pod, kind) -> read(pod, each -> pods.add(known(each))));
+            list = KubernetesJson.read(body, fields, (pod, _) -> read(pod, each -> pods.add(known(each))));
         } catch (ApiException e) {
             if (e.status() != 0) {
                 minListVersion = ANY_VERSION; // a server restored from a backup never reaches the last known version
@@ -141,7 +141,7 @@ final class ListWatch {
         return stored != null && stored.equals(pod) ? stored : pod;
     }
 
-    /** Watches from the last resource version until the watch ends or falls silent. {@code onEvent} gets its age after each event or bookmark. */
+    /** Watches from the last resource version until the watch ends or falls silent. After each event or bookmark, {@code onEvent} gets the watch's age. */
     void watch(Consumer<Duration> onEvent) throws IOException, InterruptedException {
         lastWatchDuration = Duration.ZERO;
         long seconds = ThreadLocalRandom.current().nextLong(MIN_WATCH.toSeconds(), MAX_WATCH.toSeconds());

@@ -64,7 +64,7 @@ public final class PodEvents implements AutoCloseable {
             TimeUnit.MINUTES,
             new LinkedBlockingQueue<>(),
             new DefaultThreadFactory("events", true),
-            (task, stopped) -> failed.incrementAndGet());
+            (_, _) -> failed.incrementAndGet());
     private volatile boolean closed;
     private boolean errorLogged;
     private long lastSuffix;
@@ -126,7 +126,7 @@ public final class PodEvents implements AutoCloseable {
                 ? ""
                 : " This happened " + rejected + times + " since the last event.";
         synchronized (waiting) {
-            waiting.add(0, new Waiting(event, event.message() + more));
+            waiting.addFirst(new Waiting(event, event.message() + more));
             if (FAIR.trim(waiting, MAX_WAITING).isEmpty()) {
                 writer.execute(this::writeOldest);
             } else {
@@ -172,7 +172,7 @@ public final class PodEvents implements AutoCloseable {
                         pod.getName(),
                         e.getMessage());
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // closed
         }
     }
@@ -219,7 +219,7 @@ public final class PodEvents implements AutoCloseable {
         writer.shutdown();
         try {
             writer.awaitTermination(MAX_CLOSE_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         closed = true;

@@ -155,7 +155,7 @@ public final class PodReader {
 
     private static String onlyContainer(JsonNode spec) {
         List<JsonNode> all = elements(spec, "initContainers", "containers", "ephemeralContainers");
-        return all.size() == 1 ? text(all.get(0), "name") : "";
+        return all.size() == 1 ? text(all.getFirst(), "name") : "";
     }
 
     /** A container without a state does not count as waiting. Neither does one that was not read. */
@@ -254,7 +254,7 @@ public final class PodReader {
             Instant instant = text.isEmpty() ? null : parse(text);
             // For a container that never started, the kubelet writes 1970-01-01 or null.
             return instant == null || instant.getEpochSecond() <= 0 ? null : instant;
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return null; // only in a pods file
         }
     }

@@ -235,14 +235,14 @@ class PodStore implements PodSource {
     /** Removes pods that were deleted long enough ago. */
     synchronized void expire() {
         long now = nanos.getAsLong();
-        while (!deleted.isEmpty() && deleted.get(0).isExpired(now)) {
-            drop(deleted.get(0));
+        while (!deleted.isEmpty() && deleted.getFirst().isExpired(now)) {
+            drop(deleted.getFirst());
         }
     }
 
     private void add(Claim claim) {
         Claim last = byApiUid.put(claim.pod().apiUid(), claim);
-        claims.computeIfAbsent(claim.pod().uid(), uid -> new ArrayList<>(1)).add(claim);
+        claims.computeIfAbsent(claim.pod().uid(), _ -> new ArrayList<>(1)).add(claim);
         ended += claim.isOver() ? 1 : 0;
         if (claim.isDeleted()) {
             deleted.add(claim);

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Keeps this node's pods up to date from the API server. If the server fails, the known pods stay, and the watcher
  * tries again. This class is the loop. {@link ListWatch} and {@link NodeStatusReader} send the requests.
  *
- * <p>The loop has its own thread. {@link #refresh} is called by another one in each tick, everything else by any.
+ * <p>The loop has its own thread. The tick's thread calls {@link #refresh}. Any thread may call the other methods.
  */
 public final class PodWatcher extends PodStore implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PodWatcher.class);
@@ -52,7 +52,7 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
     /** Waits. Tests replace it before the start. */
     Pause pause = (time, closed) -> closed.await(time.toNanos(), NANOSECONDS);
 
-    /** Since the last watch that was stable. A single response does not reset it. */
+    /** The number of failures since the last stable watch. A single good response does not reset it. */
     private int failures;
 
     /** True after an error was logged, until the recovery is logged. Used by the loop only. */
@@ -124,11 +124,13 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
 
     @Override
     public String problem() {
-        return isUp()
-                ? ""
-                : !lastError.isEmpty() || isSynced()
-                        ? lastError
-                        : "The agent has not read the pods from the API server yet. Try again in a few seconds.";
+        if (isUp()) {
+            return "";
+        }
+        if (lastError.isEmpty() && !isSynced()) {
+            return "The agent has not read the pods from the API server yet. Try again in a few seconds.";
+        }
+        return lastError;
     }
 
     /** Time of the last list, event or bookmark, in milliseconds since 1970; 0 before the first. */
@@ -160,7 +162,7 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
                     handle(new ApiException(Reason.MALFORMED, ErrorMessages.of(e), e));
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // closed
         }
     }
@@ -221,8 +223,8 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
     }
 
     /**
-     * True if the next watch cannot continue from the last resource version. An overloaded server, or one that rejects the
-     * token, gets no list request in addition. A 504 (gateway timeout) may mean that the server's cache is older than that version.
+     * True if the next watch cannot continue from the last resource version. A new list would not help if the server is
+     * overloaded or rejects the token. A 504 (gateway timeout) may mean that the server's cache is older than that version.
      */
     private static boolean needsList(ApiException e) {
         return switch (e.reason()) {

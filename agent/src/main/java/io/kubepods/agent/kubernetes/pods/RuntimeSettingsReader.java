@@ -190,7 +190,8 @@ final class RuntimeSettingsReader {
         boolean isMemcached = text(container, "image").contains("memcached")
                 || command.stream().anyMatch(word -> word.endsWith("memcached"));
         // Only a command shows that no script sets another size.
-        String byDefault = !command.isEmpty() && command.get(0).endsWith("memcached") ? MEMCACHED_DEFAULT_MIB : HIDDEN;
+        String byDefault =
+                !command.isEmpty() && command.getFirst().endsWith("memcached") ? MEMCACHED_DEFAULT_MIB : HIDDEN;
         List<String> all = new ArrayList<>(List.of("-m", values.getOrDefault("MEMCACHED_CACHE_SIZE", byDefault)));
         all.addAll(command);
         REDIS_FLAGS.forEach(name -> all.addAll(words(values.getOrDefault(name, ""))));

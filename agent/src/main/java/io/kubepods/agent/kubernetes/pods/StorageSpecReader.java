@@ -32,7 +32,7 @@ final class StorageSpecReader {
         StorageSpec read = new StorageSpec(
                 sum(spec, "requests"),
                 sum(spec, "limits"),
-                limits(spec.path("containers"), container -> true),
+                limits(spec.path("containers"), _ -> true),
                 limits(spec.path("initContainers"), StorageSpecReader::isSidecar),
                 List.copyOf(volumes));
         return read.equals(StorageSpec.NONE) ? StorageSpec.NONE : read;

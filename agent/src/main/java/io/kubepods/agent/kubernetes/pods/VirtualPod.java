@@ -24,8 +24,8 @@ final class VirtualPod {
 
     private VirtualPod() {}
 
-    /** If vcluster gives each virtual namespace one on the host, its pods have no owner. */
-    static boolean isOne(JsonNode metadata) {
+    /** True if vcluster has copied this pod. Its owner is then a Service. It has none if each virtual namespace has its own namespace on the host. */
+    static boolean isVirtual(JsonNode metadata) {
         String controller = text(controller(metadata), "kind");
         return !text(metadata.path("annotations"), NAMESPACE).isEmpty()
                 && (controller.isEmpty() || controller.equals("Service"));
@@ -66,7 +66,7 @@ final class VirtualPod {
     private static JsonNode parse(String json, JsonFilter filter) {
         try (JsonParser parser = KubernetesJson.parser(new StringReader(json))) {
             return parser.nextToken() == null ? MissingNode.getInstance() : filter.read(parser);
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return MissingNode.getInstance();
         }
     }

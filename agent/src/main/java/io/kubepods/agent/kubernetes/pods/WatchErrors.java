@@ -44,7 +44,7 @@ final class WatchErrors {
     synchronized boolean add(Reason reason, String message) {
         addQuietly(reason);
         long now = nanos.getAsLong();
-        Map<String, Long> loggedAt = logged.computeIfAbsent(reason, key -> new HashMap<>());
+        Map<String, Long> loggedAt = logged.computeIfAbsent(reason, _ -> new HashMap<>());
         loggedAt.values().removeIf(time -> now - time >= LOG_INTERVAL_NANOS);
         String cause = DIGITS.matcher(message).replaceAll("");
         if (loggedAt.size() >= MAX_LOGGED || loggedAt.putIfAbsent(cause, now) != null) {

@@ -67,7 +67,7 @@ final class WorkloadReader {
             return new Workload(
                     "StaticPod", name.endsWith(end) ? name.substring(0, name.length() - end.length()) : name);
         }
-        return VirtualPod.isOne(metadata)
+        return VirtualPod.isVirtual(metadata)
                 ? VirtualPod.onHost(ofController(VirtualPod.original(metadata)), metadata)
                 : ofController(metadata);
     }

@@ -45,7 +45,7 @@ public final class EncodedLabels {
     /** The label {@code le} of a histogram's bucket in the text formats. The library writes it last. */
     static EncodedLabels bucket(double bound) {
         String value = Double.isInfinite(bound) ? "+Inf" : Double.toString(bound);
-        return new EncodedLabels(new String[] {"\uffff"}, i -> text("le", value));
+        return new EncodedLabels(new String[] {"\uffff"}, _ -> text("le", value));
     }
 
     private static byte[] text(String name, String value) {

@@ -35,7 +35,7 @@ public final class Table<T> {
 
     /** For a few subjects, which all get new labels after a change. */
     public Table(List<Family<T>> families, Function<T, Labels> labelsOf) {
-        this(families, labelsOf, subject -> new Object());
+        this(families, labelsOf, _ -> new Object());
     }
 
     /** @param keyOf returns equal values only for subjects whose labels, also those of info families, are the same */
@@ -145,11 +145,12 @@ public final class Table<T> {
         }
     }
 
+    /** Asks for the series twice: first for their labels, which set the size of the result, and then for their values. */
     private FamilyValues sparse(
             Family.Sparse<T> family, FamilyValues.Template template, List<T> subjects, EncodedLabels[] labels) {
         List<EncodedLabels> owners = new ArrayList<>(labels.length);
         List<EncodedLabels> points = new ArrayList<>(labels.length);
-        ObjDoubleConsumer<EncodedLabels> addPoint = (point, value) -> points.add(point);
+        ObjDoubleConsumer<EncodedLabels> addPoint = (point, _) -> points.add(point);
         for (int i = 0; i < labels.length; i++) {
             family.series(subjects.get(i), addPoint);
             while (owners.size() < points.size()) {
@@ -158,7 +159,7 @@ public final class Table<T> {
         }
         FamilyValues values =
                 new FamilyValues(template, owners.toArray(EncodedLabels[]::new), points.toArray(EncodedLabels[]::new));
-        ObjDoubleConsumer<EncodedLabels> addValue = (point, value) -> values.add(value);
+        ObjDoubleConsumer<EncodedLabels> addValue = (_, value) -> values.add(value);
         subjects.forEach(subject -> family.series(subject, addValue));
         return values;
     }

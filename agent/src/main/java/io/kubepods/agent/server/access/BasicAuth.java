@@ -90,7 +90,7 @@ final class BasicAuth implements Authenticator {
             byte[] decoded = Base64.getDecoder().decode(credentials.after("Basic"));
             String[] parts = new String(decoded, UTF_8).split(":", 2);
             return parts.length == 2 ? parts : new String[0];
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return new String[0];
         }
     }

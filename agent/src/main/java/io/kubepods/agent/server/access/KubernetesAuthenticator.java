@@ -186,7 +186,7 @@ final class KubernetesAuthenticator implements Authenticator {
         try {
             return client.call(
                     "{apiGroups: [" + group + "], resources: [" + resource + "], verbs: [create]}", timeout, call);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the agent is stopping");
         }

@@ -137,7 +137,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private void sendOnLoop(ChannelHandlerContext ctx, EncodedResponse response, IncomingRequest request) {
         try {
             ctx.executor().execute(() -> send(ctx, response, request));
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             response.release(); // the server has closed, and this connection with it
         }
     }
@@ -182,7 +182,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         if (ssl == null) {
             channel.shutdownOutput();
         } else {
-            ssl.closeOutbound().addListener(sent -> channel.shutdownOutput());
+            ssl.closeOutbound().addListener(_ -> channel.shutdownOutput());
         }
         channel.config().setAutoRead(true);
     }

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 /**
  * All open connections, and the handlers of each. Used by the loop, except {@link #open}.
  *
- * <p>If connections or memory are short, the address that has most connections loses its oldest. Connections that receive a scrape go last.
- * So idle and slow clients, however many, cannot keep others out. Only if all connections wait for the server, a new one is closed.
+ * <p>If connections or memory are short, the address with the most connections loses its oldest one. Connections that receive a scrape
+ * go last. So idle and slow clients cannot keep others out. A new connection is refused only if all open ones wait for the server.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Connection.channelInactive is called after each close
 final class Connections extends ChannelInitializer<SocketChannel> {
@@ -92,7 +92,7 @@ final class Connections extends ChannelInitializer<SocketChannel> {
     private void freeMemory(Predicate<Channel> mayLose) {
         while (pendingBytes > limits.underWayBytes
                 && dropOne(writes.keySet().stream().filter(mayLose))) {
-            // the next one
+            // dropOne() has freed a response
         }
     }
 

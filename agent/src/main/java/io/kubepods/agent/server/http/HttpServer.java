@@ -25,12 +25,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Its thread keeps the process alive until {@link #close}.
  */
 public final class HttpServer implements AutoCloseable {
-    // The time for the loop to end after its connections.
-    private static final int LAST_SECONDS = 5;
+    /** How long the event loop may take to end, after its connections have closed. */
+    private static final int SHUTDOWN_SECONDS = 5;
 
     /**
-     * What the kernel may keep of a response for a client that does not read it. By default this is up to 4 MiB for each connection
-     * (tcp_wmem), which counts against the agent's memory limit, and 500 slow clients would cause an OOM kill.
+     * The kernel's buffer for a client that does not read its response. The default is up to 4 MiB for each connection (tcp_wmem).
+     * That counts against the agent's memory limit, so 500 slow clients would cause an OOM kill.
      */
     private static final int SEND_BUFFER_BYTES = 64 << 10;
 
@@ -42,7 +42,7 @@ public final class HttpServer implements AutoCloseable {
     private final Channel listening;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** Opens the port and starts to serve the routes, which are by path, as in {@code /metrics}. */
+    /** Opens the port, and starts to serve the routes. Their keys are paths, such as {@code /metrics}. */
     public static HttpServer start(ListenAddress address, Map<String, Route> routes, ServerSecurity security)
             throws IOException {
         return new HttpServer(address, routes, security, new ServerLimits(), ByteBufAllocator.DEFAULT);
@@ -126,6 +126,6 @@ public final class HttpServer implements AutoCloseable {
     private void stopThreads() {
         authorizer.close();
         router.close();
-        loop.shutdownGracefully(0, LAST_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+        loop.shutdownGracefully(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

@@ -64,7 +64,7 @@ final class RequestAuthorizer {
         try {
             String authorization = head.headers().get(HttpHeaderNames.AUTHORIZATION, "");
             credentials = new Credentials(Request.of(head).path(), authorization);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             router.answer(head, channel, reply); // the router reports the error
             return;
         }
@@ -97,15 +97,14 @@ final class RequestAuthorizer {
             return;
         }
         Check check = new Check(client, () -> decide(authenticator, credentials), decision -> {
-            pending.computeIfPresent(client, (key, count) -> count > 1 ? count - 1 : null);
+            pending.computeIfPresent(client, (_, count) -> count > 1 ? count - 1 : null);
             carryOut.accept(decision);
         });
         if (pending.merge(client, 1, Integer::sum) > MAX_PENDING_PER_CLIENT) {
             check.refuse();
         } else {
             checks.computeIfAbsent(
-                            authenticator.queue(credentials),
-                            key -> new Worker<>("http-authorizer", limits, Check::run))
+                            authenticator.queue(credentials), _ -> new Worker<>("http-authorizer", limits, Check::run))
                     .add(check);
         }
     }

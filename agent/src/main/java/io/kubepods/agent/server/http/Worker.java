@@ -69,7 +69,7 @@ final class Worker<T extends Worker.Task> {
         if (thread.getState() == Thread.State.NEW) {
             thread.start();
         }
-        Deque<T> longest = queues.computeIfAbsent(task.client(), client -> new ArrayDeque<>());
+        Deque<T> longest = queues.computeIfAbsent(task.client(), _ -> new ArrayDeque<>());
         longest.add(task);
         int count = 0;
         for (Map.Entry<Client, Deque<T>> each : queues.entrySet()) {
@@ -105,7 +105,7 @@ final class Worker<T extends Worker.Task> {
                     pauseAfter(start);
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // closed
         }
     }

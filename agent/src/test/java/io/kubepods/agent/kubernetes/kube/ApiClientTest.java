@@ -58,7 +58,7 @@ class ApiClientTest {
                         read = socket.getInputStream().read();
                     }
                     return read;
-                } catch (IOException e) {
+                } catch (IOException _) {
                     return -1; // the connection was reset
                 }
             });

@@ -53,7 +53,7 @@ class BusyServerTest {
     }
 
     private void refuseWhileBusy(HttpExchange exchange, int status) throws IOException {
-        boolean isBusy = System.nanoTime() - arrivals.get(0) < BUSY.toNanos();
+        boolean isBusy = System.nanoTime() - arrivals.getFirst() < BUSY.toNanos();
         byte[] body = (isBusy ? "Too many requests, please try again later." : NODE).getBytes(UTF_8);
         try (exchange) {
             if (isBusy) {
@@ -86,7 +86,7 @@ class BusyServerTest {
 
     @Test
     void aQueryThatHasTimedOutIsNotRepeated() throws Exception {
-        try (ApiClient client = clientOf(exchange -> {})) {
+        try (ApiClient client = clientOf(_ -> {})) {
             ApiException failure = assertThrows(ApiException.class, () -> client.get(request(Duration.ofSeconds(2))));
             assertEquals("no response within 2 s", failure.getMessage());
             Wait.until("the query", () -> !arrivals.isEmpty());

@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +99,23 @@ class ExecPluginTest {
                 "\"certificate-authority-data\":\"" + authority + "\"",
                 "\"config\":{\"audience\":\"a\"}")) {
             assertTrue(input.contains(part), input);
+        }
+    }
+
+    /** A pipe holds 64 KiB. With two CPUs, the common pool has one thread, so the test keeps the others busy. */
+    @Test
+    void readsMoreThanAPipeHoldsFromBothStreams() throws Exception {
+        Credentials plugin =
+                plugin("yes '' | head -c 70000; yes '' | head -c 70000 >&2\n" + printing("\"token\":\"t\""));
+        Semaphore end = new Semaphore(0);
+        int others = ForkJoinPool.getCommonPoolParallelism() - 1;
+        for (int i = 0; i < others; i++) {
+            ForkJoinPool.commonPool().execute(end::acquireUninterruptibly);
+        }
+        try {
+            assertEquals(new Login("Bearer t", "", ""), plugin.get());
+        } finally {
+            end.release(others);
         }
     }
 

@@ -76,12 +76,12 @@ public final class FaultyApiServer implements AutoCloseable {
     private static SSLContext context() {
         try {
             List<X509Certificate> chain = Pem.certificates(Pem.blocks(Files.readString(TLS.resolve("server.crt"))));
-            Pem key = Pem.blocks(Files.readString(TLS.resolve("server.key"))).get(0);
+            Pem key = Pem.blocks(Files.readString(TLS.resolve("server.key"))).getFirst();
             KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
             store.setKeyEntry(
                     "server",
-                    key.privateKey(chain.get(0).getPublicKey()),
+                    key.privateKey(chain.getFirst().getPublicKey()),
                     new char[0],
                     chain.toArray(X509Certificate[]::new));
             KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
@@ -149,7 +149,7 @@ public final class FaultyApiServer implements AutoCloseable {
             // One request for each connection, because Go and the JDK silently repeat a request on a reused one.
             List<String> head = head(client.getInputStream(), first == TLS_HANDSHAKE ? "" : Character.toString(first));
             client.getInputStream().skipNBytes(Integer.parseInt("0" + header(head, "content-length")));
-            String path = head.get(0).split("[ ?]", -1)[1].replaceFirst("^http://[^/]+", "");
+            String path = head.getFirst().split("[ ?]", -1)[1].replaceFirst("^http://[^/]+", "");
             boolean isList = path.matches(".*/namespaces/[^/]+/pods");
             String fault = isList ? faults.poll() : null;
             if (header(head, "authorization").endsWith("stale")) {
@@ -191,7 +191,7 @@ public final class FaultyApiServer implements AutoCloseable {
                     .forEach(name -> parts.add("sni=" + ((SNIHostName) name).getAsciiName()));
             try {
                 parts.add("certificate=" + tls.getSession().getPeerPrincipal().getName());
-            } catch (SSLPeerUnverifiedException e) {
+            } catch (SSLPeerUnverifiedException _) {
                 parts.add("tls");
             }
         }

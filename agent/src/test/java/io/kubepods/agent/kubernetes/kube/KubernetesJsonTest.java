@@ -14,6 +14,6 @@ class KubernetesJsonTest {
         JsonFilter filter = JsonFilter.object().with(JsonFilter.value(63), "time");
         assertThrows(
                 ApiException.class,
-                () -> KubernetesJson.read(new ByteArrayInputStream(response), filter, (item, kind) -> {}));
+                () -> KubernetesJson.read(new ByteArrayInputStream(response), filter, (_, _) -> {}));
     }
 }

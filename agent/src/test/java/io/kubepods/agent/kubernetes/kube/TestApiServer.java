@@ -488,8 +488,8 @@ public final class TestApiServer implements AutoCloseable {
         try {
             Certificate sent = exchange.getSSLSession().getPeerCertificates()[0];
             return !clientCertificate.isEmpty()
-                    && Arrays.equals(Pem.blocks(clientCertificate).get(0).der(), sent.getEncoded());
-        } catch (SSLPeerUnverifiedException e) {
+                    && Arrays.equals(Pem.blocks(clientCertificate).getFirst().der(), sent.getEncoded());
+        } catch (SSLPeerUnverifiedException _) {
             return false;
         } catch (CertificateException e) {
             throw new IOException(e);
@@ -519,7 +519,7 @@ public final class TestApiServer implements AutoCloseable {
             while (watchEnds == watchEndsBefore) {
                 wait();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -569,7 +569,7 @@ public final class TestApiServer implements AutoCloseable {
                 }
                 out.flush();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             synchronized (this) {

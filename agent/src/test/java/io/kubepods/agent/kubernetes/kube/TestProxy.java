@@ -47,7 +47,7 @@ public final class TestProxy implements AutoCloseable {
                 () -> {
                     try {
                         work.run();
-                    } catch (IOException e) {
+                    } catch (IOException _) {
                         // closed
                     }
                 },
@@ -76,7 +76,7 @@ public final class TestProxy implements AutoCloseable {
         boolean isAllowed = login.isEmpty()
                 || head.contains(
                         "Proxy-Authorization: Basic " + Base64.getEncoder().encodeToString(login.getBytes(US_ASCII)));
-        requests.add(head.get(0));
+        requests.add(head.getFirst());
         client.getOutputStream()
                 .write(("HTTP/1.1 " + (isAllowed ? "200 OK" : "407 Log in") + "\r\n\r\n").getBytes(US_ASCII));
         return isAllowed;

@@ -42,7 +42,7 @@ public final class ApiResponses {
         ListMeta metadata = new ListMeta();
         metadata.setResourceVersion("8");
         list.setMetadata(metadata);
-        Pod first = list.getItems().get(0);
+        Pod first = list.getItems().getFirst();
         Pod last = list.getItems().getLast();
         return String.join(
                         "\n", SERIALIZATION.asJson(list), NODE, event("MODIFIED", first), event("DELETED", last), END)
@@ -67,7 +67,7 @@ public final class ApiResponses {
         byte[] node = (parts.length > 1 ? parts[1] : "").getBytes(UTF_8);
         attempt(() -> store.setNode(NodeStatusReader.status(
                 KubernetesJson.read(new ByteArrayInputStream(node)).path("status"), null)));
-        attempt(() -> pods.watch(lasting -> {}));
+        attempt(() -> pods.watch(_ -> {}));
         return store;
     }
 

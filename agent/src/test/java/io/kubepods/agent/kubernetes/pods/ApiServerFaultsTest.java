@@ -114,7 +114,7 @@ class ApiServerFaultsTest extends WatcherScenario {
             advanceTime(Duration.ofMinutes(3));
             Wait.until("a second refusal", () -> watcher.errors(Reason.SERVER) >= 2);
             assertEquals(1, log.lines().size(), log.lines()::toString);
-            assertTrue(log.lines().get(0).startsWith("Cannot list or watch pods"));
+            assertTrue(log.lines().getFirst().startsWith("Cannot list or watch pods"));
         }
     }
 

@@ -124,7 +124,7 @@ class DiskSpaceTest {
     void withADiskForImagesOnlyLogsCountForAContainer() throws IOException {
         minutes(
                 1,
-                (summary, minute) -> Stream.of("imageFs", "containerFs")
+                (summary, _) -> Stream.of("imageFs", "containerFs")
                         .forEach(fs -> summary.withObject("/node/runtime/" + fs).put("capacityBytes", 8_000 * MIB)));
         assertVerdict("", "container");
         assertVerdict("58 …", "shared");
@@ -133,11 +133,11 @@ class DiskSpaceTest {
     @Test
     void limitsThatTheKubeletDoesNotEnforce() throws IOException {
         change("shared", pod -> pod.withObject("/spec").put("priority", 2_000_000_000));
-        minutes(1, (summary, minute) -> {});
+        minutes(1, (_, _) -> {});
         assertVerdict("", "shared");
         assertFalse(metrics().contains("storage_limit_bytes{namespace=\"shop\",pod=\"shared\""));
         status = yaml("capacity: {cpu: 1}");
-        minutes(1, (summary, minute) -> {});
+        minutes(1, (_, _) -> {});
         assertVerdict("", "container");
     }
 
@@ -163,7 +163,7 @@ class DiskSpaceTest {
             pod.withArray("/spec/containers").remove(0);
             pod.withArray("/spec/initContainers").add(main);
         });
-        minutes(1, (summary, minute) -> {});
+        minutes(1, (_, _) -> {});
         assertVerdict(expected, "container");
     }
 
@@ -236,7 +236,7 @@ class DiskSpaceTest {
         } else if (!thresholds.equals("lab")) {
             config = yaml(thresholds);
         }
-        minutes(1, (summary, minute) -> available(summary, availableMib));
+        minutes(1, (summary, _) -> available(summary, availableMib));
         assertVerdict(expected, "steady");
     }
 
@@ -263,13 +263,13 @@ class DiskSpaceTest {
             stats(summary, "claim").withObject("/containers/0/rootfs").put("usedBytes", minute == 0 ? 2_000 * MIB : 0);
         });
         assertVerdict("0 …", "steady");
-        minutes(1, (summary, minute) -> available(summary, 150));
+        minutes(1, (summary, _) -> available(summary, 150));
         assertVerdict("40 …", "steady");
     }
 
     @Test
     void inodes() throws IOException {
-        minutes(1, (summary, minute) -> {
+        minutes(1, (summary, _) -> {
             summary.withObject("/node/fs").put("inodesFree", 15_000);
             stats(summary, "steady").withObject("/ephemeral-storage").put("inodesUsed", 200_000);
             data(summary, "claim")
@@ -283,7 +283,7 @@ class DiskSpaceTest {
 
     @Test
     void whatIsStaleOrMissingIsNotChecked() throws IOException {
-        minutes(1, (summary, minute) -> {
+        minutes(1, (summary, _) -> {
             data(summary, "empty-dir").put("time", "2026-01-01T00:00:00Z");
             data(summary, "claim").put("usedBytes", "many");
             stats(summary, "container").remove("ephemeral-storage");
@@ -335,7 +335,7 @@ class DiskSpaceTest {
             sampler.tick();
             node.clock.advanceSeconds(1);
         }
-        minutes(1, (summary, minute) -> {});
+        minutes(1, (_, _) -> {});
         assertVerdict(
                 "100 evicted … It used 19.1Mi when it was last measured, … s earlier: 19Mi in volume data. …",
                 "shared");

@@ -65,7 +65,7 @@ record KubeletPort(boolean quadratic, boolean systemd, double throttlingFactor, 
         }
         list(pod.getSpec().getOverhead())
                 .forEach((name, more) ->
-                        limits.computeIfPresent(name, (key, limit) -> limit.signum() == 0 ? limit : limit.add(more)));
+                        limits.computeIfPresent(name, (_, limit) -> limit.signum() == 0 ? limit : limit.add(more)));
         return limits;
     }
 

@@ -74,9 +74,9 @@ class KubeletPortTest {
     }
 
     private static void check(KubeletPort kubelet, Pod pod, @Nullable Pod resized, NodeFacts node) {
-        Pod now = resized == null ? pod : resized;
-        PodSpec spec = spec(now);
-        assertEquals(KubeletPort.computePodQos(now), QosClass.computed(spec).apiName(), () -> text(now));
+        Pod current = resized == null ? pod : resized;
+        PodSpec spec = spec(current);
+        assertEquals(KubeletPort.computePodQos(current), QosClass.computed(spec).apiName(), () -> text(current));
         Map<String, String> ofPod = written(kubelet.resourceConfigForPod(pod, true));
         if (resized != null) {
             ofPod.putAll(kubelet.resourceConfigForPod(resized, false));

@@ -29,7 +29,7 @@ class ListWatchTest {
         };
         ListWatch pods = new ListWatch(server, "oak-2", Set.of(), new PodStore(() -> nanos), new WatchErrors(() -> 0));
 
-        pods.watch(age -> {
+        pods.watch(_ -> {
             nanos += Duration.ofSeconds(pauseSeconds).toNanos();
             Deadlines.enforce(body[0]);
         });

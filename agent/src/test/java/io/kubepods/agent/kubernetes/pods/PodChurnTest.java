@@ -305,7 +305,7 @@ class PodChurnTest {
         assertTrue(watcher.all().size() > live.size(), "deleted pods are kept for a while");
 
         drain();
-        advanceTime(PodStore.GRACE, live.get(0));
+        advanceTime(PodStore.GRACE, live.getFirst());
         assertEquals(live.size(), watcher.all().size());
         assertNames();
     }

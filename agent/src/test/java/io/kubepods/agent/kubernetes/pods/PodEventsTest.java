@@ -137,9 +137,9 @@ class PodEventsTest {
             Wait.until("both refused", () -> events.failed() == 2);
             assertEquals(1, log.lines().size(), log.lines().toString());
             assertTrue(
-                    log.lines().get(0).contains("403 refused by the test")
-                            && log.lines().get(0).contains("resources: [events], verbs: [create]"),
-                    log.lines().get(0));
+                    log.lines().getFirst().contains("403 refused by the test")
+                            && log.lines().getFirst().contains("resources: [events], verbs: [create]"),
+                    log.lines().getFirst());
             server.failWith(0);
             events.offer(podEvent("shop", "order-api-0", "init", "It was killed."));
             Wait.until("the third", () -> events.written() == 1);

@@ -294,7 +294,7 @@ class PodWatcherTest extends WatcherScenario {
         server.put(noStatus);
         awaitName("b", "api-1");
         Pod noIds = pod("c", "api-2", ID);
-        noIds.getStatus().getContainerStatuses().get(0).setContainerID(null);
+        noIds.getStatus().getContainerStatuses().getFirst().setContainerID(null);
         server.put(noIds);
         awaitName("c", "api-2");
     }

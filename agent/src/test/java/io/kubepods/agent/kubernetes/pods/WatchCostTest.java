@@ -60,12 +60,12 @@ class WatchCostTest {
 
     private static long bytesPerEvent(String event) throws Exception {
         byte[] events = event.repeat(EVENTS).getBytes(UTF_8);
-        RequestSender server = ask -> new ResponseBody(new ByteArrayInputStream(events), Duration.ofDays(1), () -> 0);
+        RequestSender server = _ -> new ResponseBody(new ByteArrayInputStream(events), Duration.ofDays(1), () -> 0);
         PodStore store = new PodStore(() -> 0);
         ListWatch pods = new ListWatch(server, "oak-2", Set.of(), store, new WatchErrors(() -> 0));
-        pods.watch(age -> {}); // loads classes
+        pods.watch(_ -> {}); // loads classes
         long before = allocatedBytes();
-        pods.watch(age -> {});
+        pods.watch(_ -> {});
         long bytes = (allocatedBytes() - before) / EVENTS;
         assertEquals(1, store.all().size());
         return bytes;

@@ -158,7 +158,7 @@ class TableTest {
     void labelsOnlyNewSubjectsAndKeepsTheOrder() throws IOException {
         Families<Integer> all = new Families<>();
         all.add("a_value", number -> number).help("A value.");
-        all.add("a_info", number -> 1).help("Always 1.").text("text", number -> "t" + number);
+        all.add("a_info", _ -> 1).help("Always 1.").text("text", number -> "t" + number);
         Function<Integer, Labels> labels = number -> Labels.of("pod", "p" + number);
         Set<Integer> labelled = new HashSet<>();
         Table<Integer> table = new Table<>(
@@ -204,27 +204,27 @@ class TableTest {
 
     private static List<Family<Labels>> families() {
         return new Families<Labels>()
-                .add("m_bytes", labels -> 1.5)
+                .add("m_bytes", _ -> 1.5)
                 .help("Has a unit.")
-                .add("k_total", labels -> 2)
+                .add("k_total", _ -> 2)
                 .help("Counts; \\ and\na line.")
-                .add("k_none", labels -> Double.NaN)
+                .add("k_none", _ -> Double.NaN)
                 .help("Never there.")
                 .add("n_some", labels -> labels.size() == 2 ? Double.NaN : -0.25)
                 .help("Not of all.")
                 .add("p_by", "e")
                 .help("With a label of its own.")
-                .with("1\"2", labels -> 1e9)
-                .with("2", labels -> Double.NaN)
-                .with("3", labels -> Double.POSITIVE_INFINITY)
+                .with("1\"2", _ -> 1e9)
+                .with("2", _ -> Double.NaN)
+                .with("3", _ -> Double.POSITIVE_INFINITY)
                 .add("p_two_total", "g", "c")
                 .help("With two, of which the second comes first.")
-                .with(List.of("1", "2"), labels -> 12)
-                .with(List.of("2", "1"), labels -> 21)
-                .add("o_info", labels -> 1)
+                .with(List.of("1", "2"), _ -> 12)
+                .with(List.of("2", "1"), _ -> 21)
+                .add("o_info", _ -> 1)
                 .help("Told in labels.")
-                .text("c", labels -> "3")
-                .histogram("j", labels -> null)
+                .text("c", _ -> "3")
+                .histogram("j", _ -> null)
                 .help("None has it.")
                 .histogram("i_ratio", labels -> labels.size() == 2 ? null : HISTOGRAM)
                 .help("Some have.")
@@ -274,7 +274,7 @@ class TableTest {
             TickHistogram histogram =
                     histogram(random.doubles(ticks).map(x -> x * x * x).toArray());
             List<Family<Labels>> families = new Families<Labels>()
-                    .histogram("a", labels -> histogram)
+                    .histogram("a", _ -> histogram)
                     .help("A.")
                     .toList();
             assertSameAsLibrary(families, new Table<>(families, labels -> labels), List.of(POD));
@@ -325,14 +325,14 @@ class TableTest {
 
     @Test
     void twoScrapesAtOnceShareNothing() throws IOException {
-        double[] now = {1};
+        double[] value = {1};
         Table<Labels> table =
-                new Table<>(new Families<Labels>().add("a", labels -> now[0]).toList(), labels -> labels);
+                new Table<>(new Families<Labels>().add("a", _ -> value[0]).toList(), labels -> labels);
         List<Labels> subjects = List.of(POD);
         written(scrape(Format.TEXT, table, subjects, EXEMPLARS)); // frees its place for a new one
-        now[0] = 2;
+        value[0] = 2;
         Scrape second = scrape(Format.TEXT, table, subjects, EXEMPLARS);
-        now[0] = 3;
+        value[0] = 3;
         Scrape third = scrape(Format.TEXT, table, subjects, EXEMPLARS);
         String expected = "a{namespace=\"shop\",pod=\"cart-0\"} ";
         assertTrue(written(third).contains(expected + "3.0"));

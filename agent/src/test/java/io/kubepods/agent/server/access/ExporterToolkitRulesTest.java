@@ -137,7 +137,7 @@ class ExporterToolkitRulesTest {
 
     private void check(String yaml, String client, String answer) throws Exception {
         WebSecurity security = open(yaml);
-        HttpServer server = PatientServer.start(Map.of("/", request -> Response.text(200, "ok")), security);
+        HttpServer server = PatientServer.start(Map.of("/", _ -> Response.text(200, "ok")), security);
         String got = get(server.address().getPort(), client.split(" ", -1));
         assertEquals(answer, answer.contains(" ") ? got : got.split(" ", 2)[0]);
     }
@@ -178,7 +178,7 @@ class ExporterToolkitRulesTest {
                             .getBytes(UTF_8));
             String status = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
             return status == null || !status.startsWith("HTTP/") ? "none" : status.split(" ", 3)[1] + suite;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "none";
         }
     }

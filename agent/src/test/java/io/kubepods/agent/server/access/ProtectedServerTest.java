@@ -62,15 +62,15 @@ class ProtectedServerTest {
     private final CountDownLatch released = new CountDownLatch(1);
 
     private final Map<String, Route> routes = Map.of(
-            "/", request -> Response.text(200, "ok"),
+            "/", _ -> Response.text(200, "ok"),
             "/held",
-                    request -> {
+                    _ -> {
                         released.await();
                         return Response.text(200, "held");
                     },
-            "/open", request -> Response.text(200, "open"),
-            "/huge", request -> Response.of("application/octet-stream", out -> out.write(noise())),
-            "/probe", Route.probe(request -> Response.text(200, "probe")));
+            "/open", _ -> Response.text(200, "open"),
+            "/huge", _ -> Response.of("application/octet-stream", out -> out.write(noise())),
+            "/probe", Route.probe(_ -> Response.text(200, "probe")));
 
     @TempDir
     private Path directory;

@@ -37,7 +37,7 @@ final class TlsClient {
         own.load(null, null);
         Certificate certificate = certificate(name);
         Pem key = Pem.blocks(Files.readString(PrivateKeysTest.TLS.resolve(name + ".key")))
-                .get(0);
+                .getFirst();
         own.setKeyEntry("own", key.privateKey(certificate.getPublicKey()), PASSWORD, new Certificate[] {certificate});
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(own, PASSWORD);

@@ -174,7 +174,7 @@ class WebSecurityTest {
             oneSecondLater(read);
 
             assertSame(first, read.tls());
-            assertTrue(log.lines().get(0).contains("it is larger than 8 MiB"), log.lines()::toString);
+            assertTrue(log.lines().getFirst().contains("it is larger than 8 MiB"), log.lines()::toString);
         }
     }
 

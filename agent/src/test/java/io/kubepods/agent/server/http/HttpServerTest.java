@@ -34,29 +34,29 @@ class HttpServerTest {
     @BeforeEach
     void start() throws IOException {
         Map<String, Route> routes = Map.of(
-                "/", request -> Response.of("text/html; charset=utf-8", out -> out.write("<h1>é</h1>".getBytes(UTF_8))),
-                "/large", request -> Response.of("text/plain; version=0.0.4", out -> out.write(LARGE.getBytes(UTF_8))),
+                "/", _ -> Response.of("text/html; charset=utf-8", out -> out.write("<h1>é</h1>".getBytes(UTF_8))),
+                "/large", _ -> Response.of("text/plain; version=0.0.4", out -> out.write(LARGE.getBytes(UTF_8))),
                 "/seen",
                         request -> {
                             seen.add(request);
                             return Response.text(200, "ok");
                         },
-                "/teapot", request -> Response.text(418, "short and stout").with("X-Spout", "1"),
+                "/teapot", _ -> Response.text(418, "short and stout").with("X-Spout", "1"),
                 "/throws",
-                        request -> {
+                        _ -> {
                             throw new IllegalStateException("secret");
                         },
                 "/overflows",
-                        request -> {
+                        _ -> {
                             throw new StackOverflowError();
                         },
                 "/breaks-off",
-                        request -> Response.of("text/plain", out -> {
+                        _ -> Response.of("text/plain", out -> {
                             out.write(LARGE.getBytes(UTF_8));
                             throw new IOException("secret");
                         }),
                 "/endless",
-                        request -> Response.of("text/plain", out -> {
+                        _ -> Response.of("text/plain", out -> {
                             while (true) {
                                 out.write(LARGE.getBytes(UTF_8));
                             }
@@ -108,7 +108,7 @@ class HttpServerTest {
                                 .build(),
                         BodyHandlers.discarding());
 
-        Request request = seen.get(0);
+        Request request = seen.getFirst();
         assertEquals("/seen", request.path());
         assertEquals(Map.of("name[]", List.of("a&b", "c d"), "x", List.of("")), request.query());
         assertEquals("text/plain, text/html", request.accept());

@@ -40,7 +40,7 @@ class RequestAuthorizerTest {
             entered.countDown();
             try {
                 released.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             return Decision.GRANTED;
@@ -52,8 +52,8 @@ class RequestAuthorizerTest {
         }
     };
 
-    private final Map<String, Route> routes = Map.of(
-            "/a", request -> Response.text(200, "a"), "/probe", Route.probe(request -> Response.text(200, "probe")));
+    private final Map<String, Route> routes =
+            Map.of("/a", _ -> Response.text(200, "a"), "/probe", Route.probe(_ -> Response.text(200, "probe")));
 
     private RunningServer start(int queued) throws Exception {
         return new RunningServer(limits(99, queued, LONG, LONG, LONG), routes, new ServerSecurity() {
@@ -119,7 +119,7 @@ class RequestAuthorizerTest {
             for (int i = 0; i < 11; i++) {
                 strangers.add(ask(server, "/a", "stranger" + i));
             }
-            assertEquals(503, done(strangers, 3).get(0));
+            assertEquals(503, done(strangers, 3).getFirst());
             try (Wire elsewhere = server.connectFrom("127.0.0.2")) {
                 elsewhere.send("GET /a HTTP/1.1\nHost: h\nAuthorization: stranger\n\nGET /probe HTTP/1.1\nHost: h\n\n");
                 released.countDown();

@@ -47,8 +47,8 @@ class ScrapesFirstTest {
             answered.addAll(request.query().keySet());
             return Response.text(200, "ok");
         };
-        Route noise = request -> Response.of("application/octet-stream", out -> out.write(NOISE));
-        Route held = request -> {
+        Route noise = _ -> Response.of("application/octet-stream", out -> out.write(NOISE));
+        Route held = _ -> {
             hold();
             return Response.text(200, "held");
         };
@@ -238,7 +238,7 @@ class ScrapesFirstTest {
             public Decision decide(Credentials credentials) {
                 try {
                     hold();
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
                 return Decision.GRANTED;

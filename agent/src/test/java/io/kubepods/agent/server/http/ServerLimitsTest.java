@@ -37,11 +37,11 @@ class ServerLimitsTest {
     private final CountDownLatch entered = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
     private final Map<String, Route> routes = Map.of(
-            "/a", request -> Response.text(200, "a"),
-            "/huge", request -> Response.of("application/octet-stream", out -> out.write(new byte[32 << 20])),
-            "/noise", request -> Response.of("application/octet-stream", out -> out.write(NOISE)),
+            "/a", _ -> Response.text(200, "a"),
+            "/huge", _ -> Response.of("application/octet-stream", out -> out.write(new byte[32 << 20])),
+            "/noise", _ -> Response.of("application/octet-stream", out -> out.write(NOISE)),
             "/held",
-                    request -> {
+                    _ -> {
                         entered.countDown();
                         released.await();
                         return Response.text(200, "held");

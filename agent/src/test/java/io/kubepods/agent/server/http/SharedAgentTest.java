@@ -66,7 +66,7 @@ class SharedAgentTest {
         String files =
                 " --path.cgroupfs=%1$s/sys/fs/cgroup --path.procfs=%1$s/proc --path.kmsg=%1$s/kmsg --pods.file=%1$s/pods.json";
         assertEquals(0, run(environment, flags + files.formatted(NODE)), () -> output.toString(UTF_8));
-        return agents.get(0).address().getPort();
+        return agents.getFirst().address().getPort();
     }
 
     @AfterEach
@@ -86,7 +86,7 @@ class SharedAgentTest {
                 0,
                 run(Map.of(), "--demo --web.listen-address=127.0.0.1:0" + (isPrivate ? "" : " " + PRIVATE + "=false")));
         try (Wire wire =
-                connect("127.0.0.1", "127.0.0.1", agents.get(0).address().getPort())) {
+                connect("127.0.0.1", "127.0.0.1", agents.getFirst().address().getPort())) {
             String metrics = wire.send(
                             "GET /metrics HTTP/1.1\nHost: localhost\nAccept: application/openmetrics-text\n\n")
                     .read()
@@ -131,7 +131,7 @@ class SharedAgentTest {
         assumeTrue(!to.equals("::1") || NetworkInterface.getByInetAddress(InetAddress.getByName(to)) != null);
         int port = start(Map.of(), "--web.listen-address=:0");
         try (Wire wire = connect(from, to, port)) {
-            for (String path : agents.get(0).paths()) {
+            for (String path : agents.getFirst().paths()) {
                 Wire.Reply reply = wire.send("GET " + path + "?pod=order-api&name=order-api HTTP/1.1\nHost: localhost\n"
                                 + "X-Forwarded-For: 127.0.0.1\nForwarded: for=127.0.0.1\n\n")
                         .read();

@@ -22,7 +22,7 @@ final class TestDeadlines implements ServerLimits.Deadlines {
 
     /** Lets all deadlines expire after the current task of the server's loop. Needs an open connection. */
     void pass() {
-        deadlines.get(0).loop().execute(() -> {
+        deadlines.getFirst().loop().execute(() -> {
             for (Deadline deadline : deadlines) {
                 if (deadline.promise().trySuccess(null)) {
                     deadline.end().run();

@@ -61,13 +61,13 @@ final class Wire implements AutoCloseable {
         for (String line = line(); !line.isEmpty(); line = line()) {
             lines.add(line);
         }
-        assertTrue(lines.get(0).startsWith("HTTP/1.1 "), lines.get(0));
+        assertTrue(lines.getFirst().startsWith("HTTP/1.1 "), lines.getFirst());
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String line : lines.subList(1, lines.size())) {
             int colon = line.indexOf(": ");
             headers.put(line.substring(0, colon), line.substring(colon + 2));
         }
-        return new Reply(Integer.parseInt(lines.get(0).substring(9, 12)), headers, "");
+        return new Reply(Integer.parseInt(lines.getFirst().substring(9, 12)), headers, "");
     }
 
     private String line() throws IOException {

@@ -31,19 +31,19 @@ class WireTest {
     @BeforeEach
     void start() throws IOException {
         server = new RunningServer(Map.of(
-                "/a", request -> Response.text(200, "a"),
-                "/b", request -> Response.text(200, "b"),
+                "/a", _ -> Response.text(200, "a"),
+                "/b", _ -> Response.text(200, "b"),
                 "/long",
-                        request -> Response.of(
+                        _ -> Response.of(
                                 "text/plain",
                                 out -> out.write("b\n".repeat(5_000).getBytes(UTF_8))),
-                "/huge", request -> Response.of("application/octet-stream", out -> out.write(new byte[HUGE])),
+                "/huge", _ -> Response.of("application/octet-stream", out -> out.write(new byte[HUGE])),
                 "/throws",
-                        request -> {
+                        _ -> {
                             throw new IOException("as it is meant to");
                         },
                 "/held",
-                        request -> {
+                        _ -> {
                             entered.countDown();
                             released.await();
                             return Response.of("text/plain", out -> out.write(new byte[100_000]));

@@ -69,7 +69,7 @@ public final class OomLogReader {
     private final KernelLog log;
     private final long after;
     private final Consumer<OomKill> kills;
-    private Consumer<TalosKill> talosKills = kill -> {};
+    private Consumer<TalosKill> talosKills = _ -> {};
     private final ErrorCounts readErrors;
     private final ErrorCounts malformed;
     private final byte[] buffer = new byte[KernelLog.LONGEST_RECORD];

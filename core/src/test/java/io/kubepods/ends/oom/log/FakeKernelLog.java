@@ -36,7 +36,7 @@ final class FakeKernelLog {
     /** A reader of records that are passed to it one by one. */
     static OomLogReader reader(long after, Consumer<OomKill> kills) {
         return new OomLogReader(
-                into -> -Errno.EAGAIN, after, kills, new ErrorCounts("read_errors"), new ErrorCounts("malformed"));
+                _ -> -Errno.EAGAIN, after, kills, new ErrorCounts("read_errors"), new ErrorCounts("malformed"));
     }
 
     /** Returns the kills in complete records. */

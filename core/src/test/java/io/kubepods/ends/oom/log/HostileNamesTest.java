@@ -65,7 +65,7 @@ class HostileNamesTest {
         List<OomKill> kills =
                 killsIn(invoked(command), summary(LIMIT, OWN, command, 160), killed(160, command), "noise");
         assertEquals(1, kills.size());
-        OomKill kill = kills.get(0);
+        OomKill kill = kills.getFirst();
         assertEquals(160, kill.pid());
         assertEquals(name, kill.command());
         assertEquals(LIMIT, kill.oomMemcg());
@@ -117,7 +117,7 @@ class HostileNamesTest {
             })
     void namesOfCpusets(String name) {
         String line = summary(LIMIT, OWN, "x", 7).replaceFirst("cpuset=[^,]*", "cpuset=" + name);
-        OomKill kill = killsIn(line, killed(7, "x")).get(0);
+        OomKill kill = killsIn(line, killed(7, "x")).getFirst();
         assertEquals(LIMIT, kill.oomMemcg());
         assertEquals(OWN, kill.taskMemcg());
     }
@@ -126,7 +126,7 @@ class HostileNamesTest {
     void namesOfSystemd() {
         String path = "/machine.slice/machine-qemu\\x2d1.scope" + OWN;
         OomKill kill = killsIn(summary(escaped(path), escaped(path), "x", 7), killed(7, "x"))
-                .get(0);
+                .getFirst();
         assertEquals(path, kill.taskMemcg());
         assertEquals(path, kill.oomMemcg());
     }

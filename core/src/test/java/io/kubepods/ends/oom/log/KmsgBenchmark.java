@@ -25,7 +25,7 @@ public class KmsgBenchmark {
             .map(text -> (text + "\n").getBytes(ISO_8859_1))
             .toArray(byte[][]::new);
     private final byte[] another = "6,812,90210777,-;eth0: link becomes ready\n".getBytes(ISO_8859_1);
-    private final OomLogReader reader = FakeKernelLog.reader(OomLogReader.FROM_THE_BEGINNING, kill -> {});
+    private final OomLogReader reader = FakeKernelLog.reader(OomLogReader.FROM_THE_BEGINNING, _ -> {});
     private int kills;
 
     /** A record that does not belong to an OOM. */
@@ -39,7 +39,7 @@ public class KmsgBenchmark {
     /** All records about one OOM of a container. */
     @Benchmark
     public int oom() {
-        OomLogReader all = FakeKernelLog.reader(OomLogReader.FROM_THE_BEGINNING, kill -> kills++);
+        OomLogReader all = FakeKernelLog.reader(OomLogReader.FROM_THE_BEGINNING, _ -> kills++);
         for (byte[] text : ofAnOom) {
             if (record.parse(text, text.length)) {
                 all.accept(record);

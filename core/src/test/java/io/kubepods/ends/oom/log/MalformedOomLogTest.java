@@ -82,8 +82,8 @@ class MalformedOomLogTest {
     void unchangedRecords() {
         List<OomKill> kills = kills(bytes(WHOLE));
         assertEquals(2, kills.size());
-        assertEquals(1_000, kills.get(0).uid());
-        assertEquals("hog)ger", kills.get(0).command());
+        assertEquals(1_000, kills.getFirst().uid());
+        assertEquals("hog)ger", kills.getFirst().command());
         hasNothingNew(kills, "nothing");
     }
 
@@ -134,14 +134,14 @@ class MalformedOomLogTest {
     void aNumberThatIsNoneIsAbsentAndAPidThatIsNoneIsNoKill(String lie) {
         for (String key : List.of("anon-rss:", "file-rss:", "shmem-rss:")) {
             OomKill kill =
-                    killsWith(1, KILL.replaceFirst(key + "[0-9]+", key + lie)).get(0);
+                    killsWith(1, KILL.replaceFirst(key + "[0-9]+", key + lie)).getFirst();
             long found = key.startsWith("a") ? kill.anonRss() : key.startsWith("f") ? kill.fileRss() : kill.shmemRss();
             boolean fits = lie.equals("4294967296") || lie.equals("2147483648");
             assertEquals(fits ? Long.parseLong(lie) * 1_024 : Value.ABSENT, found, key);
         }
         for (String key : List.of("UID:", "oom_score_adj:")) {
             OomKill kill =
-                    killsWith(1, KILL.replaceFirst(key + "[0-9]+", key + lie)).get(0);
+                    killsWith(1, KILL.replaceFirst(key + "[0-9]+", key + lie)).getFirst();
             byte[] number = lie.getBytes(ISO_8859_1);
             long expected = Value.parse(number, 0, number.length);
             long found = key.equals("UID:") ? kill.uid() : kill.oomScoreAdj();

@@ -79,7 +79,7 @@ class OomLogParsingTest {
     void theNextReportDropsASummary(String next) {
         List<OomKill> kills = killsIn(summary("/x", "/x", "java", 7), next, killed(7, "java"));
         assertEquals(1, kills.size());
-        assertNull(kills.get(0).oomMemcg());
+        assertNull(kills.getFirst().oomMemcg());
     }
 
     @Test
@@ -95,7 +95,7 @@ class OomLogParsingTest {
         for (int i = 0; i < 10_000; i++) {
             kernel.prints("noise");
         }
-        assertNull(kernel.prints(killed(7, "java")).kills().get(0).taskMemcg());
+        assertNull(kernel.prints(killed(7, "java")).kills().getFirst().taskMemcg());
     }
 
     @Test
@@ -168,7 +168,7 @@ class OomLogParsingTest {
     void groupKillWithoutTheVictimsLine() {
         List<OomKill> kills = killsIn(group("/a"), killed(8, "y"), killed(9, "y"));
         assertEquals(List.of("8 MEMBER 100 null /a", "9 MEMBER 100 null /a"), format(kills));
-        assertEquals(Scope.CGROUP, kills.get(0).scope());
+        assertEquals(Scope.CGROUP, kills.getFirst().scope());
     }
 
     @Test
@@ -223,14 +223,14 @@ class OomLogParsingTest {
     @Test
     void ignoresAnIncompleteLine() {
         String begin = "oom-kill:constraint=CONSTRAINT_MEMCG,cpuset=c,oom_memcg=/a,task_memcg=/a";
-        assertNull(killsIn(begin, killed(7, "x")).get(0).taskMemcg());
+        assertNull(killsIn(begin, killed(7, "x")).getFirst().taskMemcg());
         assertNull(new FakeKernelLog()
                 .prints(begin)
                 .printsFragment("x".repeat(5_000))
                 .printsFragment(",task=x,pid=7,uid=0")
                 .prints(killed(7, "x"))
                 .kills()
-                .get(0)
+                .getFirst()
                 .taskMemcg());
         FakeKernelLog late = new FakeKernelLog().prints(begin);
         for (int i = 0; i < 200; i++) {
@@ -239,7 +239,7 @@ class OomLogParsingTest {
         assertNull(late.printsFragment(",task=x,pid=7,uid=0")
                 .prints(killed(7, "x"))
                 .kills()
-                .get(0)
+                .getFirst()
                 .taskMemcg());
         assertNull(new FakeKernelLog()
                 .prints(begin)
@@ -247,7 +247,7 @@ class OomLogParsingTest {
                 .printsFragment(",task=x,pid=7,uid=0")
                 .prints(killed(7, "x"))
                 .kills()
-                .get(0)
+                .getFirst()
                 .taskMemcg());
     }
 

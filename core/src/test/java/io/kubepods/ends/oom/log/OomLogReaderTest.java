@@ -122,7 +122,7 @@ class OomLogReaderTest {
     @Test
     void limitsTheErrorsPerRead() {
         for (int errno : new int[] {Errno.EPIPE, Errno.EINVAL}) {
-            assertFalse(readerOf(into -> -errno).read(0));
+            assertFalse(readerOf(_ -> -errno).read(0));
         }
     }
 

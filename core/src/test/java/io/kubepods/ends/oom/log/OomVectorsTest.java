@@ -25,7 +25,7 @@ class OomVectorsTest {
 
     private static OomKill only(List<OomKill> kills) {
         assertEquals(1, kills.size(), kills.toString());
-        return kills.get(0);
+        return kills.getFirst();
     }
 
     private static void isIn(String container, OomKill kill) {
@@ -306,7 +306,7 @@ class OomVectorsTest {
     /** One record with escaped line ends, which is cut off. */
     @Test
     void whatWasChargedBefore62() {
-        OomKill kill = killsOf(FakeKernelLog.capture("6.1.192/oom")).get(0);
+        OomKill kill = killsOf(FakeKernelLog.capture("6.1.192/oom")).getFirst();
         assertEquals(
                 new OomMemory(32_528 * 1_024, 32_768 * 1_024, 33_079_296, 0, 0, 229_376, 0L, 0L, 0L), kill.memory());
     }
@@ -314,7 +314,7 @@ class OomVectorsTest {
     /** One record for each line. */
     @Test
     void memoryUsage() {
-        OomKill kill = killsOf(FakeKernelLog.capture("6.12.117/oom")).get(0);
+        OomKill kill = killsOf(FakeKernelLog.capture("6.12.117/oom")).getFirst();
         assertEquals(
                 new OomMemory(32_768 * 1_024, 32_768 * 1_024, 33_316_864, 0, 0, 237_568, 0L, 0L, 0L), kill.memory());
     }
@@ -333,7 +333,7 @@ class OomVectorsTest {
                         "Memory cgroup out of memory: Killed process 7 (a) total-vm:1kB, anon-rss:1kB, file-rss:1kB",
                         "memory: usage 30kB, limit 40kB, failcnt 7",
                         "Memory cgroup out of memory: Killed process 8 (b) total-vm:1kB, anon-rss:1kB, file-rss:1kB")
-                .get(0)
+                .getFirst()
                 .memory();
         assertEquals(
                 new OomMemory(20_480, Value.ABSENT, 4_096, Value.ABSENT, Value.ABSENT, Value.ABSENT, null, null, null),

@@ -24,7 +24,7 @@ public final class Excerpt {
     /** A message can go on for some lines. */
     private static final int LINES_AFTER = 3;
 
-    /** A program has survived an error that is further from its last line. */
+    /** Lines more than this long before the last one are ignored, because the program has survived their errors. */
     private static final Duration LONGEST_SHUTDOWN = Duration.ofMinutes(1);
 
     private static final Pattern FATAL = Pattern.compile(
@@ -53,7 +53,7 @@ public final class Excerpt {
     private record Message(int index, LogLine line, Level level) {}
 
     private final List<LogLine> log;
-    private final boolean lacksEnd;
+    private final boolean hasDroppedNpmLines;
 
     /** Without frames and repeated lines, the newest first. */
     private final List<Message> messages = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class Excerpt {
                         && !line.text().startsWith("npm notice"))
                 .toList();
         log = withoutRepetitionByNpm(own);
-        lacksEnd = log.size() < own.size();
+        hasDroppedNpmLines = log.size() < own.size();
         Set<String> seen = new HashSet<>();
         for (int i = log.size() - 1; i >= 0; i--) {
             LogLine line = log.get(i);
@@ -138,7 +138,7 @@ public final class Excerpt {
                     MAX_LENGTH));
             next = index + 1;
         }
-        if (next < log.size() || lacksEnd) {
+        if (next < log.size() || hasDroppedNpmLines) {
             lines.add(GAP);
         }
         return lines;
@@ -154,17 +154,21 @@ public final class Excerpt {
                     : Stream.concat(withoutLevel().limit(MAX_ERRORS), messages.stream())
                             .map(Message::index);
         }
-        int worst = (fatal.isEmpty() ? errors : fatal).get(0).index;
+        int worst = (fatal.isEmpty() ? errors : fatal).getFirst().index;
         int origin = StackFrames.origin(log, worst);
         List<Integer> all = messages.stream().map(Message::index).toList();
+        Stream<Integer> linesAfter =
+                all.stream().filter(index -> index > worst).sorted().limit(LINES_AFTER);
+        Stream<Integer> linesBefore =
+                all.stream().filter(index -> index < worst).limit(origin < 0 ? LINES_AFTER : 1);
         return Stream.of(
                         fatal.stream().map(Message::index),
                         firstError().stream().map(Message::index),
                         errors.stream().map(Message::index),
                         all.stream().limit(LAST_LINES),
                         Stream.of(origin).filter(index -> index >= 0),
-                        all.stream().filter(index -> index > worst).sorted().limit(LINES_AFTER),
-                        all.stream().filter(index -> index < worst).limit(origin < 0 ? LINES_AFTER : 1))
+                        linesAfter,
+                        linesBefore)
                 .flatMap(each -> each);
     }
 
@@ -178,8 +182,8 @@ public final class Excerpt {
     }
 
     /**
-     * Is the same for replicas whose worst error differs only in words with digits, such as times, addresses and the pod's name. It is too short to
-     * confirm a guessed secret.
+     * Returns a hash of the worst error, to compare replicas. It leaves out words with digits, such as times, addresses and the pod's name.
+     * It has only 12 bits, so it cannot confirm a guessed secret.
      */
     Optional<String> hashOfError() {
         return Stream.concat(withLevel(Level.FATAL), withLevel(Level.ERROR))

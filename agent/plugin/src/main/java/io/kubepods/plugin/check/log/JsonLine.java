@@ -52,7 +52,7 @@ final class JsonLine {
             return line.startsWith("{")
                     ? toText(JsonMapper.shared().readTree(line)).orElse(line)
                     : line;
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return line;
         }
     }

@@ -26,7 +26,7 @@ public record LogLine(Instant time, String text) {
             String[] parts = line.split(" ", 2);
             try {
                 lines.addAll(of(OffsetDateTime.parse(parts[0]).toInstant(), parts.length == 2 ? parts[1] : ""));
-            } catch (DateTimeException e) {
+            } catch (DateTimeException _) {
                 // not of the program
             }
         }

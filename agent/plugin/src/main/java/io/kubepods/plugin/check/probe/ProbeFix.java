@@ -160,8 +160,10 @@ public record ProbeFix(
         long seconds = Math.max(
                 LEAST_START_SECONDS,
                 STEP * probe.times().earliestFailure().plusSeconds(period).toSeconds());
-        Integer now = probe.times().isStartup() ? probe.times().failureThreshold() : null;
-        return probe.exists() ? List.of(Edit.of("startupProbe.failureThreshold", now, seconds / period)) : List.of();
+        Integer threshold = probe.times().isStartup() ? probe.times().failureThreshold() : null;
+        return probe.exists()
+                ? List.of(Edit.of("startupProbe.failureThreshold", threshold, seconds / period))
+                : List.of();
     }
 
     private String moreTime() {
@@ -176,7 +178,7 @@ public record ProbeFix(
     /** A busy program may still be starting, and have opened only a port for metrics or a debugger. */
     private Problem.Builder ofOtherPort(Problem.Builder problem) {
         return otherPorts().size() == 1 && seen.isIdle
-                ? changePort(problem, otherPorts().get(0))
+                ? changePort(problem, otherPorts().getFirst())
                 : problem.fix(
                         "Give the probe a port on which the program listens. If it is still starting, " + moreTime());
     }
@@ -185,12 +187,12 @@ public record ProbeFix(
         List<Edit> edits = new ArrayList<>();
         for (String name : PROBES) {
             handler(container.path(name))
-                    .filter(handler -> port(container.path(name)).equals(port(probe.spec())))
+                    .filter(_ -> port(container.path(name)).equals(port(probe.spec())))
                     .ifPresent(
                             handler -> edits.add(Edit.of(name + "." + handler + ".port", port(probe.spec()), right)));
         }
         return problem.fix(
-                "Change the probe's port" + edits.get(0).range()
+                "Change the probe's port" + edits.getFirst().range()
                         + ", or the program's. Check the Service's targetPort too.",
                 edits);
     }

@@ -68,8 +68,8 @@ public final class NeededService {
     }
 
     private static String fix(Service service, List<Backend> backends) {
-        if (backends.size() == 1 && backends.get(0).state() == Backend.State.NO_PODS) {
-            ObjectRef workload = backends.get(0).workload();
+        if (backends.size() == 1 && backends.getFirst().state() == Backend.State.NO_PODS) {
+            ObjectRef workload = backends.getFirst().workload();
             return workload.kind() + " " + workload.name() + " has no pods. Scale it up, or fix what refuses them.";
         }
         return "Fix the " + service + " or its pods first.";

@@ -41,7 +41,7 @@ public record ServiceProblems(Service service, Services all) {
         }
         if (backends.stream().allMatch(each -> each.state() == Backend.State.NO_PODS)) {
             return Optional.of(SERVICE_MISMATCH
-                    .note(service + " belongs to " + name(backends.get(0)) + ", which has no pods")
+                    .note(service + " belongs to " + name(backends.getFirst()) + ", which has no pods")
                     .build());
         }
         List<Optional<Problem>> ofPorts = backends.stream()
@@ -99,7 +99,8 @@ public record ServiceProblems(Service service, Services all) {
                 .filter(each -> backend.labels().has(each.key()))
                 .toList();
         boolean isMistyped = known.size() >= Math.max(1, service.selector().size() - 1)
-                && known.stream().allMatch(each -> isAlike(each.values().get(0), text(backend.labels(), each.key())));
+                && known.stream()
+                        .allMatch(each -> isAlike(each.values().getFirst(), text(backend.labels(), each.key())));
         boolean hasOtherKey = known.isEmpty()
                 && service.selector().stream()
                         .allMatch(each ->

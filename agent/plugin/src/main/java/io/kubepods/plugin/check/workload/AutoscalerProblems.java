@@ -80,7 +80,7 @@ public final class AutoscalerProblems {
     private static Optional<Problem> atMaximum(Controller autoscaler) {
         return Optional.of(Api.condition(autoscaler.json(), "ScalingLimited", "True"))
                 .filter(condition -> text(condition, "reason").equals("TooManyReplicas"))
-                .map(condition -> NOT_SCALING
+                .map(_ -> NOT_SCALING
                         .note(autoscaler + " wants more pods than its maxReplicas of "
                                 + text(autoscaler.json().path("spec"), "maxReplicas"))
                         .build());

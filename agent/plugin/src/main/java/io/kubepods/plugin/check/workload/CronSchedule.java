@@ -65,7 +65,7 @@ public final class CronSchedule {
                     ? OptionalLong.of(new CronSchedule(fields)
                             .runs(after.atZone(ZoneId.of(zone.isEmpty() ? "UTC" : zone)), until))
                     : OptionalLong.empty();
-        } catch (NumberFormatException | DateTimeException e) {
+        } catch (NumberFormatException | DateTimeException _) {
             return OptionalLong.empty();
         }
     }

@@ -241,8 +241,8 @@ public final class RolloutVerdict {
             problem.then(back);
         }
         if (rollout.workload().keepsUnreadyPods()) {
-            deployer.ifPresent(each ->
-                    problem.then("After going back, delete the pod, because its controller does not replace it:"));
+            deployer.ifPresent(
+                    _ -> problem.then("After going back, delete the pod, because its controller does not replace it:"));
             failingNow.values().forEach(pod -> problem.then(new Step.Delete("", pod.ref())));
         }
     }

@@ -169,8 +169,7 @@ class RolloutTest {
         Problem earlier = CRASH.toBuilder().time(Scene.NOW.minusSeconds(700)).build();
         assertEquals(
                 Optional.empty(),
-                RolloutVerdict.of(
-                        rollout(60, "{}", pod(3, "state: {waiting: {}}")), pod -> List.of(earlier), Scene.NOW));
+                RolloutVerdict.of(rollout(60, "{}", pod(3, "state: {waiting: {}}")), _ -> List.of(earlier), Scene.NOW));
     }
 
     @ParameterizedTest
@@ -199,12 +198,12 @@ class RolloutTest {
         assertEquals(Optional.of(1), commands(plain).map(List::size));
         assertEquals(
                 Optional.of(List.of()),
-                commands(new Rollout(plain.workload(), List.of(plain.revisions().get(0), left), plain.pods())));
+                commands(new Rollout(plain.workload(), List.of(plain.revisions().getFirst(), left), plain.pods())));
     }
 
     @Test
     void aPodThatHasRecoveredIsNoReasonToGoBack() {
         assertEquals(
-                Optional.empty(), RolloutVerdict.of(rollout(60, "{}", pod(3, RUNS)), pod -> List.of(CRASH), Scene.NOW));
+                Optional.empty(), RolloutVerdict.of(rollout(60, "{}", pod(3, RUNS)), _ -> List.of(CRASH), Scene.NOW));
     }
 }

@@ -76,7 +76,7 @@ final class RecurringDelay {
         }
         return history.isFrequent()
                 ? Collections.max(minutes.subList(0, Math.min(Delay.RECENT_MINUTES, minutes.size())))
-                : minutes.get(history.longDelays().get(0));
+                : minutes.get(history.longDelays().getFirst());
     }
 
     /** Call only if it {@link #exists}. */

@@ -30,7 +30,7 @@ final class ExitEvidence {
     static @Nullable EndedContainer container(Facts facts, TerminationCause... causes) {
         Termination end = Objects.requireNonNull(facts.end());
         return List.of(causes).contains(end.cause()) && !end.containers().isEmpty()
-                ? end.containers().get(0)
+                ? end.containers().getFirst()
                 : null;
     }
 

@@ -30,7 +30,7 @@ public final class GracePeriodExceeded implements Check {
             return Result.FINE;
         }
         return Result.of(Problem.titled("killed after its grace period of "
-                        + end.containers().get(0).gracePeriodSeconds() + " s")
+                        + end.containers().getFirst().gracePeriodSeconds() + " s")
                 .severity(15)
                 .evidence("The pod was deleted, and the container did not end in time after SIGTERM.")
                 .fix(FIX));

@@ -57,7 +57,7 @@ final class GrowthEvidence {
     static boolean mayLeak(Termination end) {
         OomIncident oom = end.oom();
         Trend trend =
-                end.containers().isEmpty() ? null : trend(end, end.containers().get(0));
+                end.containers().isEmpty() ? null : trend(end, end.containers().getFirst());
         if (oom == null
                 || trend == null
                 || !Value.isNumber(oom.limitBytes())

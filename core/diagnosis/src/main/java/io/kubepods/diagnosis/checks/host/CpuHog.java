@@ -55,8 +55,8 @@ public final class CpuHog implements Check {
             return Result.of(problem.fix("Run fewer of its pods on this node, or find out what keeps them so busy."));
         }
         return Result.of(problem.fix(
-                FixWords.limitForCulprit(edits.get(0).to() + " for its container "
-                                + edits.get(0).container()) + " " + FixWords.IF_CULPRIT_SERVES,
+                FixWords.limitForCulprit(edits.getFirst().to() + " for its container "
+                                + edits.getFirst().container()) + " " + FixWords.IF_CULPRIT_SERVES,
                 Stream.concat(edits.stream(), Stream.of(Edit.ACCEPT_THROTTLING)).toList()));
     }
 

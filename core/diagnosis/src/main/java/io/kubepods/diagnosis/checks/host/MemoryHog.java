@@ -84,8 +84,8 @@ public final class MemoryHog implements Check {
                 ? problem
                 : problem.fix(
                         "Look for a leak. "
-                                + FixWords.requestForCulprit(edits.get(0).to() + " for its container "
-                                        + edits.get(0).container()),
+                                + FixWords.requestForCulprit(edits.getFirst().to() + " for its container "
+                                        + edits.getFirst().container()),
                         edits);
     }
 
@@ -134,6 +134,6 @@ public final class MemoryHog implements Check {
     }
 
     private static Shortage.Use mainSuspect(Termination end) {
-        return Objects.requireNonNull(end.shortage()).suspects().get(0);
+        return Objects.requireNonNull(end.shortage()).suspects().getFirst();
     }
 }

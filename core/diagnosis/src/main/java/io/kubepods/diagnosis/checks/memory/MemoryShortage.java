@@ -67,9 +67,9 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
         if (reclaim == null) {
             return null;
         }
-        Long then = reclaim.amounts().limit();
-        Long now = measured.memory().limitBytes();
-        boolean wasRaised = then != null && now != null && now > then;
+        Long earlierLimit = reclaim.amounts().limit();
+        Long limit = measured.memory().limitBytes();
+        boolean wasRaised = earlierLimit != null && limit != null && limit > earlierLimit;
         return wasRaised ? null : new MemoryShortage(measured, reclaim, waiting);
     }
 

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param outlook for the threshold; null unless steady growth reaches it soon
  */
 record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlook outlook) {
-    /** These three are shares of the disk's capacity. */
-    private static final double NEAR = 0.03;
-
-    private static final double MUCH = 0.1;
-    private static final double FULL = 0.001;
+    // Shares of the disk's capacity.
+    private static final double NEAR_THRESHOLD_SHARE = 0.03;
+    private static final double MIN_CULPRIT_SHARE = 0.1;
+    private static final double MAX_FREE_SHARE_IF_FULL = 0.001;
+    private static final double MIN_LISTED_SHARE = 0.001;
 
     /** Shorter growth that no pod explains may be a series of image pulls. */
     private static final Duration LONGER_THAN_PULLS = Duration.ofMinutes(10);
@@ -40,22 +40,25 @@ record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlo
 
     private static DiskShortage of(NodeDisk disk, DiskSpace space) {
         Collection<PodDisk> pods = space.pods().values();
-        long full = disk.capacity() - disk.threshold();
+        long usedAtThreshold = disk.capacity() - disk.threshold();
         Use taken = disk.taken();
-        List<PodDisk> bounded = pods.stream()
-                .filter(pod -> space.enforcesLimitsOf(pod) && disk.isLimitedBefore(pod, full - taken.amount()))
+        List<PodDisk> stoppedByOwnLimit = pods.stream()
+                .filter(pod ->
+                        space.enforcesLimitsOf(pod) && disk.isLimitedBefore(pod, usedAtThreshold - taken.amount()))
                 .toList();
         double rate = taken.perSecond()
-                - bounded.stream()
+                - stoppedByOwnLimit.stream()
                         .mapToDouble(pod -> disk.useOf(pod).perSecond())
                         .sum();
-        Use.Outlook outlook =
-                2 * rate < taken.perSecond() ? null : new Use(taken.amount(), rate, taken.seconds()).outlook(full);
-        boolean lasts = outlook != null
+        // There is no forecast if most of the growth is from pods that reach their own limit first.
+        Use.Outlook outlook = 2 * rate < taken.perSecond()
+                ? null
+                : new Use(taken.amount(), rate, taken.seconds()).outlook(usedAtThreshold);
+        boolean isSustained = outlook != null
                 && outlook.urgency() != Urgency.DISTANT
                 && (taken.seconds() >= LONGER_THAN_PULLS.toSeconds()
                         || pods.stream().anyMatch(pod -> causesGrowth(disk, pod)));
-        return new DiskShortage(disk, pods, lasts ? outlook : null);
+        return new DiskShortage(disk, pods, isSustained ? outlook : null);
     }
 
     private static boolean causesGrowth(NodeDisk disk, PodDisk pod) {
@@ -63,7 +66,7 @@ record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlo
     }
 
     private boolean isNear() {
-        return room() < NEAR;
+        return room() < NEAR_THRESHOLD_SHARE;
     }
 
     /** True if there is only growth, and that may stop by itself. */
@@ -80,12 +83,12 @@ record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlo
     }
 
     boolean isFull() {
-        return disk.available() <= FULL * disk.capacity();
+        return disk.available() <= MAX_FREE_SHARE_IF_FULL * disk.capacity();
     }
 
     boolean isCausedBy(PodDisk pod) {
         long request = disk.signal().isInodes() ? 0 : pod.spec().request();
-        return (!isUnclear() && disk.useOf(pod).amount() - request >= MUCH * disk.capacity())
+        return (!isUnclear() && disk.useOf(pod).amount() - request >= MIN_CULPRIT_SHARE * disk.capacity())
                 || (outlook != null && causesGrowth(disk, pod));
     }
 
@@ -126,7 +129,7 @@ record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlo
 
     private String users() {
         List<String> users = pods.stream()
-                .filter(pod -> isCausedBy(pod) || disk.useOf(pod).amount() >= FULL * disk.capacity())
+                .filter(pod -> isCausedBy(pod) || disk.useOf(pod).amount() >= MIN_LISTED_SHARE * disk.capacity())
                 .sorted(Comparator.comparing((PodDisk pod) -> !isCausedBy(pod))
                         .thenComparingLong(pod -> -disk.useOf(pod).amount()))
                 .limit(MAX_USERS)

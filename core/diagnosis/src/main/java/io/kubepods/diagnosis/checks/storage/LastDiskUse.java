@@ -9,11 +9,11 @@ import io.kubepods.model.kubelet.Lifecycle;
 import java.time.Duration;
 import java.util.List;
 
-/** Adds the last measurement to an eviction for disk space. The state file does not have it. */
+/** Adds the pod's last measured disk use to an eviction for disk space. That value is lost when the agent restarts. */
 public final class LastDiskUse {
     private LastDiskUse() {}
 
-    /** @param ends among them the one that the problem is about */
+    /** @param ends the terminations, including the problem's own */
     public static Problem addTo(Problem problem, List<Termination> ends, DiskSpace space) {
         for (Termination end : ends) {
             Lifecycle.Disruption disruption = end.disruption();
@@ -27,10 +27,10 @@ public final class LastDiskUse {
                 return problem.toBuilder()
                         .evidence("It used " + HumanUnits.bytes(pod.bytes()) + " when it was last measured, "
                                 + HumanUnits.duration(Duration.between(pod.time(), end.time())) + " earlier"
-                                + DiskWords.listed(pod, part -> true)
+                                + DiskWords.listed(pod, _ -> true)
                                         .map(parts -> ": " + parts)
                                         .orElse("") + ".")
-                        .evidence(DiskWords.growth(pod.sum(part -> true), false))
+                        .evidence(DiskWords.growth(pod.sum(_ -> true), false))
                         .build();
             }
         }

@@ -94,7 +94,7 @@ public final class StorageNearLimit implements Check {
     }
 
     private static Problem.Builder problem(PodDisk pod, List<Limit> near) {
-        Limit first = near.get(0);
+        Limit first = near.getFirst();
         Use.Outlook outlook = first.use().outlook(first.bytes());
         Problem.Builder problem = Problem.titled("uses " + first.usage()
                         + (outlook == null ? "" : ", and at this rate is evicted " + DiskWords.in(outlook.left())))
@@ -112,14 +112,14 @@ public final class StorageNearLimit implements Check {
         StorageSpec spec = pod.spec();
         List<Limit> limits = new ArrayList<>();
         if (spec.limit() > 0) {
-            Use parts = use(pod, part -> true, spec.limit());
+            Use parts = use(pod, _ -> true, spec.limit());
             boolean isPartial = facts.spec().containers().stream()
                     .anyMatch(each -> !spec.containerLimits().containsKey(each.name()));
             limits.add(new Limit(
                     "its ephemeral-storage limit",
                     spec.limit(),
                     new Use(pod.bytes(), parts.perSecond(), parts.seconds()),
-                    part -> true,
+                    _ -> true,
                     isPartial
                             ? "The limit is the sum of the containers' limits. Files of containers without one count against it too."
                             : "",

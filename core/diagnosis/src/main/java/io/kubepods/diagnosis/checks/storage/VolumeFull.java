@@ -59,13 +59,13 @@ public final class VolumeFull implements Check {
                         problem(volume, volume.inodes(), volume.maxInodes(), true)))
                 .sorted(Comparator.comparingInt(Problem::severity).reversed())
                 .toList();
-        boolean hasProblem = !found.isEmpty() && !found.get(0).isNote();
+        boolean hasProblem = !found.isEmpty() && !found.getFirst().isNote();
         Result byKernel = !hasProblem && hasJustExited(facts) ? withoutMeasurement(facts, volumes) : Result.FINE;
         if (byKernel.problem() != null) {
             return byKernel;
         }
         if (!found.isEmpty()) {
-            Problem.Builder worst = found.get(0).toBuilder();
+            Problem.Builder worst = found.getFirst().toBuilder();
             found.stream()
                     .skip(1)
                     .limit(2)
@@ -100,7 +100,7 @@ public final class VolumeFull implements Check {
                 || isInDevShm(facts.podCgroup().sharedMemory())) {
             return DiskWords.notMeasured(facts);
         }
-        StorageSpec.Volume volume = inMemory.get(0);
+        StorageSpec.Volume volume = inMemory.getFirst();
         if (volume.sizeLimit() < MIN_SUSPECTED_BYTES || !SharedMemory.looksFull(shmem, volume.sizeLimit())) {
             return DiskWords.notMeasured(facts);
         }

@@ -69,7 +69,7 @@ class OomKilledTest {
                 .toList();
         assertEquals(
                 List.of("1 OOM-killed at its memory limit of 272Mi", "2 OOM-killed at its memory limit of 160Mi"),
-                EndProblems.summarize(EndProblems.judge(kills, FactsText.NOW, end -> EndProblems.Since.DOWN, bug -> {}))
+                EndProblems.summarize(EndProblems.judge(kills, FactsText.NOW, _ -> EndProblems.Since.DOWN, _ -> {}))
                         .stream()
                         .map(each -> each.count() + " " + each.title())
                         .toList());

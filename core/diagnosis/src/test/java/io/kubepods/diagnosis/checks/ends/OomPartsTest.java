@@ -96,7 +96,7 @@ class OomPartsTest {
 
     private static String some(Random random, int scale, String prefix, String names) {
         return Stream.of(names.split(" ", -1))
-                .filter(name -> random.nextInt(4) > 0)
+                .filter(_ -> random.nextInt(4) > 0)
                 .map(name -> ", " + prefix + name + "=" + (name.startsWith("usage") ? 4L : 1L) * random.nextInt(scale))
                 .collect(Collectors.joining());
     }
