@@ -81,7 +81,8 @@ final class OomAttribution {
         // Other threads can count OOM events during a group kill. Another container's OOM would have a group kill of
         // its own.
         boolean isInGroupKill = partlyRead != null && partlyRead.unrecorded(GROUP_KILL) > 0;
-        boolean mayBeElsewhere = mayHaveUnseenChild || (suspects.size() > 1 && !isInGroupKill);
+        boolean hasOtherSuspect = suspects.stream().anyMatch(each -> !each.equals(partlyRead));
+        boolean mayBeElsewhere = mayHaveUnseenChild || (hasOtherSuspect && !isInGroupKill);
         boolean isAnotherOom = unexplained.groupKills() > 0 || (mayBeElsewhere && unexplained.ooms() > 0);
         if (partlyRead != null && !isAnotherOom) {
             return partlyRead;

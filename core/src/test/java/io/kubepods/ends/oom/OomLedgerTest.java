@@ -402,6 +402,21 @@ class OomLedgerTest extends NodeScenario {
         assertEquals("1 container_limit=1", oom.shown("shop-0"));
     }
 
+    /** The surviving container was read after the pod's last kill, so the rest is not its own. It then ends for another reason. */
+    @Test
+    void aContainerThatEndsAfterItsKillWasReadDoesNotGetAnEarlierOomOfAnother() {
+        oom.twoContainers();
+        oom.atLimitOf(containerPath(1, 2)).killsOneProcessOf(containerPath(1, 2));
+        oom.remove(containerPath(1, 2));
+        oom.tick();
+        oom.atLimitOf(containerPath(1, 1)).killsOneProcessOf(containerPath(1, 1));
+        oom.tick();
+        oom.remove(containerPath(1, 1));
+        oom.settle();
+        assertEquals("1 container_limit=1", oom.shown("shop-0/api"));
+        assertEquals("1 container_limit=1", oom.shown("shop-0/log"));
+    }
+
     /** Another thread of the victim hits the limit while the group is killed. */
     @Test
     void aSecondOomEventDuringAGroupKillIsNoOtherOom() {
