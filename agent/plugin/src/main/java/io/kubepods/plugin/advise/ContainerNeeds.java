@@ -2,6 +2,7 @@ package io.kubepods.plugin.advise;
 
 import static io.kubepods.model.kubelet.Quantities.ABSENT;
 
+import io.kubepods.diagnosis.Raise;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.report.AdviceReport;
 import java.time.Duration;
@@ -23,8 +24,8 @@ final class ContainerNeeds {
 
     /** @param name such as {@code limits.cpu} or {@code spec.resources.limits.cpu} */
     SettingNeeds setting(String name) {
-        Resource resource = name.endsWith("cpu") ? Resource.CPU : Resource.MEMORY;
-        return settings.computeIfAbsent(name.replace("spec.resources.", ""), _ -> new SettingNeeds(resource));
+        Raise raise = Raise.of(name);
+        return settings.computeIfAbsent(raise.shortSetting(), _ -> new SettingNeeds(raise.resource()));
     }
 
     void addAdvice(List<AdviceReport.Setting> advice) {
