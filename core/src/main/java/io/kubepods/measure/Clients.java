@@ -3,18 +3,18 @@ package io.kubepods.measure;
 import io.kubepods.model.kubelet.Pod;
 import org.jspecify.annotations.Nullable;
 
-/** Says whether anyone waits for a pod. Its delays count unless this is {@link #NONE}. It may be told to set a CPU limit unless this is {@link #LIKELY}. */
+/** Says whether clients wait for a pod. */
 public enum Clients {
-    /** The pod shows a sign of a client, or the node may depend on it. */
+    /** The pod shows a sign of a client, or the node may depend on it. Its delays count, and it is not told to set a CPU limit. */
     LIKELY,
-    /** The pod shows no such sign, but does not run to completion. */
+    /** The pod shows no such sign, but does not run to completion. Its delays count, but it may be told to set a CPU limit. */
     POSSIBLE,
-    /** The pod is batch work. */
+    /** The pod is batch work. Its delays do not count, and it may be told to set a CPU limit. */
     NONE;
 
     /** @param pod null if the API does not have it */
     public static Clients of(@Nullable Pod pod) {
-        if (pod == null || pod.hasClients() || Thresholds.DEFAULT.of(pod).isOwnDelay()) {
+        if (pod == null || pod.hasClients() || Thresholds.DEFAULT.of(pod).isDelaySetByPod()) {
             return LIKELY;
         }
         if (pod.isBatch()) {

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param delay the recurring delay by a CPU limit
  * @param memory the working set's share of a memory limit
- * @param isOwnDelay true if the pod has set the delay
+ * @param isDelaySetByPod false if the delay is the default
  * @param errors a sentence for each annotation that is ignored
  */
-public record Thresholds(Duration delay, double memory, boolean isOwnDelay, List<String> errors) {
+public record Thresholds(Duration delay, double memory, boolean isDelaySetByPod, List<String> errors) {
     /** 150 ms ignores one throttled period, which most limits cause now and then, but not two in a row. */
     public static final Thresholds DEFAULT = new Thresholds(Duration.ofMillis(150), 0.95);
 

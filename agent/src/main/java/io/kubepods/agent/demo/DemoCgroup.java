@@ -34,7 +34,7 @@ final class DemoCgroup {
     private static final long CHARGED_AHEAD = 17 * PAGE;
 
     /** Amounts that the cgroup's processes use now, including those of descendants. */
-    private static final List<String> AMOUNTS = numbers("""
+    private static final List<String> AMOUNTS = cellNames("""
         pids.current
         memory.current
         memory.stat anon file kernel kernel_stack pagetables sec_pagetables percpu sock vmalloc shmem file_mapped \
@@ -43,7 +43,7 @@ final class DemoCgroup {
         """);
 
     /** Events, times and settings that are 0 in a new cgroup. */
-    private static final List<String> ZERO = numbers("""
+    private static final List<String> ZERO = cellNames("""
         memory.stat workingset_refault_anon workingset_refault_file pgscan pgsteal pgfault pgmajfault
         memory.events low high max oom oom_kill oom_group_kill
         memory.events.local low high max oom oom_kill oom_group_kill
@@ -76,7 +76,7 @@ final class DemoCgroup {
     /** The open files of each of its processes. */
     int openFiles = 24;
 
-    private final Map<String, Cell> numbers = new HashMap<>();
+    private final Map<String, Cell> cells = new HashMap<>();
     private final Map<String, InterfaceFile> files = new HashMap<>();
 
     private static final class InterfaceFile {
@@ -93,10 +93,10 @@ final class DemoCgroup {
         final @Nullable Cell above;
         long value;
 
-        Cell(String number) {
-            String name = number.split(" ", -1)[0];
-            key = number.substring(name.length()).strip();
-            above = parent == null ? null : parent.cell(number);
+        Cell(String cellName) {
+            String name = cellName.split(" ", -1)[0];
+            key = cellName.substring(name.length()).strip();
+            above = parent == null ? null : parent.cell(cellName);
             file = files.computeIfAbsent(name, _ -> new InterfaceFile());
             file.cells.add(this);
             file.text = null;
@@ -114,25 +114,25 @@ final class DemoCgroup {
         if (parent != null) {
             parent.children.add(this);
         }
-        AMOUNTS.forEach(number -> set(number, 0));
-        ZERO.forEach(number -> set(number, 0));
-        UNLIMITED.forEach(number -> set(number, MAX));
+        AMOUNTS.forEach(cellName -> set(cellName, 0));
+        ZERO.forEach(cellName -> set(cellName, 0));
+        UNLIMITED.forEach(cellName -> set(cellName, MAX));
         set("cpu.weight", 100);
     }
 
     /** @param files one file in each line, followed by its keys */
-    private static List<String> numbers(String files) {
-        List<String> numbers = new ArrayList<>();
+    private static List<String> cellNames(String files) {
+        List<String> names = new ArrayList<>();
         for (String line : files.lines().toList()) {
             String[] words = line.split(" ", -1);
             if (words.length == 1) {
-                numbers.add(line);
+                names.add(line);
             }
             for (int i = 1; i < words.length; i++) {
-                numbers.add(words[0] + " " + words[i]);
+                names.add(words[0] + " " + words[i]);
             }
         }
-        return numbers.stream().map(String::intern).toList(); // then a lookup by a literal compares no characters
+        return names.stream().map(String::intern).toList(); // then a lookup by a literal compares no characters
     }
 
     /** Sets the files that follow from a spec. The kubelet uses the linear formula for pods and slices, runc 1.3.2 the quadratic one. */
@@ -147,33 +147,33 @@ final class DemoCgroup {
         set(file, limit == 0 ? MAX : limit);
     }
 
-    private Cell cell(String number) {
-        Cell known = numbers.get(number);
-        return known != null ? known : numbers.computeIfAbsent(number, Cell::new);
+    private Cell cell(String cellName) {
+        Cell known = cells.get(cellName);
+        return known != null ? known : cells.computeIfAbsent(cellName, Cell::new);
     }
 
-    long get(String number) {
-        return cell(number).value;
+    long get(String cellName) {
+        return cell(cellName).value;
     }
 
     /** Sets a number of this cgroup alone. */
-    void set(String number, long value) {
-        cell(number).set(value);
+    void set(String cellName, long value) {
+        cell(cellName).set(value);
     }
 
     /** Sets an amount of this cgroup, which all cgroups above include. */
-    void setAmount(String number, long value) {
-        add(number, value - get(number));
+    void setAmount(String cellName, long value) {
+        add(cellName, value - get(cellName));
     }
 
     /** Adds to a number of this cgroup alone. */
-    void addHere(String number, long delta) {
-        set(number, get(number) + delta);
+    void addHere(String cellName, long delta) {
+        set(cellName, get(cellName) + delta);
     }
 
     /** Adds to a number of this cgroup and of all above. They keep it when this cgroup is removed. */
-    void add(String number, long delta) {
-        for (Cell each = cell(number); each != null && delta != 0; each = each.above) {
+    void add(String cellName, long delta) {
+        for (Cell each = cell(cellName); each != null && delta != 0; each = each.above) {
             each.set(each.value + delta);
         }
     }
@@ -198,7 +198,12 @@ final class DemoCgroup {
         add("io.stat wios", (writtenBytes + 32_767) / 32_768);
     }
 
-    /** Ends a period of the CPU quota. This cgroup's own quota throttled it, one above may have stalled it for longer. */
+    /**
+     * Ends a period of the CPU quota.
+     *
+     * @param throttledUsec the time stopped by this cgroup's own quota
+     * @param stalledUsec the time stopped by any quota, including its pod's
+     */
     void addQuotaPeriod(long throttledUsec, long stalledUsec) {
         addHere("cpu.stat nr_periods", 1);
         addHere("cpu.stat nr_throttled", throttledUsec > 0 ? 1 : 0);
@@ -206,7 +211,7 @@ final class DemoCgroup {
         addHere("cpu.stat.local throttled_usec", stalledUsec);
     }
 
-    /** Adds time in which some or all processes of the pod waited. Full pressure does not count above the pod, where others ran. */
+    /** Adds time in which some or all processes waited. Full pressure counts only for the container and its pod, because other pods kept running. */
     void addPressure(String file, long someUsec, long fullUsec) {
         add(file + " some", someUsec);
         addHere(file + " full", fullUsec);
@@ -309,7 +314,7 @@ final class DemoCgroup {
     }
 
     void remove() {
-        AMOUNTS.forEach(number -> setAmount(number, 0));
+        AMOUNTS.forEach(cellName -> setAmount(cellName, 0));
         if (parent != null) {
             parent.children.remove(this);
         }

@@ -21,8 +21,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests and limits of each container. A container that does not run has no cgroup, but the node still reserves its request. So it has the
- * values of its spec, and a sum does not change in a crash loop. An init container that is not a sidecar has no request, because it never runs beside the others.
+ * The requests and limits of each container. A container that does not run has no cgroup, but the node still reserves its request. So its series
+ * have the values of its spec, and sums do not change during a crash loop.
+ *
+ * <p>An init container that is not a sidecar has no request, because it never runs beside the others.
  *
  * <pre>
  * kubepods_container_cpu_request_cores{container="api",namespace="shop",pod="order-api-0",…} 0.25
@@ -133,9 +135,10 @@ final class ResourceFamilies {
         PodSpec spec = pod.spec();
         Map<String, Row> rows = new HashMap<>();
         if (pod.isShown() && spec.isKnown()) {
-            // The limit of an init container takes the place of the others in a sum. A container without a name may be
-            // any of them.
-            boolean hasStandIn = running.stream().anyMatch(each -> !each.isNamed() || spec.runsOnce(each.name()));
+            // Stopped containers have no limit while an init container runs, or a sum would count both.
+            // The same holds while a container has no name, because it may be one of the stopped ones.
+            boolean omitsStoppedLimits =
+                    running.stream().anyMatch(each -> !each.isNamed() || spec.runsOnce(each.name()));
             spec.allContainers()
                     .filter(each -> !spec.runsOnce(each.name()))
                     .forEach(each -> rows.put(
@@ -143,7 +146,7 @@ final class ResourceFamilies {
                             new Row(
                                     new Name(pod, each.name()),
                                     each.requests(),
-                                    hasStandIn ? Quantities.NONE : each.limits(),
+                                    omitsStoppedLimits ? Quantities.NONE : each.limits(),
                                     null)));
         }
         for (ContainerState container : running) {

@@ -25,7 +25,10 @@ public final class CpuUsers {
 
     private final NodeModel model;
     private final ServiceCpuReader serviceReader;
+
+    /** The waits of the whole node. Only their weight matters, so the use is always 0. */
     private final ShortageUse waits = new ShortageUse();
+
     private final Map<Cgroup, User> services = new LinkedHashMap<>();
 
     /** The newest first. */
@@ -33,8 +36,14 @@ public final class CpuUsers {
 
     private long now;
 
+    /**
+     * A container or a system service.
+     *
+     * @param pod null for a service
+     * @param isStart true for the use during a container's start, which is counted separately
+     */
     private record User(@Nullable Pod pod, String name, ShortageUse use, boolean isStart) {
-        /** A server that was deleted or replaced is not to blame any more. */
+        /** True if this use still counts after the cgroup is removed. A deleted or replaced server is no longer to blame, except for its start. */
         boolean outlivesItsCgroup() {
             return pod == null || isStart || pod.isBatch();
         }
@@ -82,9 +91,14 @@ public final class CpuUsers {
     void remove(Cgroup cgroup) {
         serviceReader.remove(cgroup);
         ContainerState container = model.containerOf(cgroup);
-        removed.addAll(0, (container == null ? Stream.ofNullable(services.remove(cgroup)) : users(container)).toList());
-        removed.removeIf(each -> !each.outlivesItsCgroup() || !(each.use.cores(now) >= MIN_CORES_OF_REMOVED));
+        Stream<User> users = container == null ? Stream.ofNullable(services.remove(cgroup)) : users(container);
+        removed.addAll(0, users.toList());
+        removed.removeIf(each -> !isWorthKeeping(each));
         FAIR.trim(removed, MAX_REMOVED);
+    }
+
+    private boolean isWorthKeeping(User user) {
+        return user.outlivesItsCgroup() && user.use.cores(now) >= MIN_CORES_OF_REMOVED;
     }
 
     private static Stream<User> users(ContainerState container) {
@@ -97,7 +111,7 @@ public final class CpuUsers {
                         new User(pod, container.name(), observed.useAtStart, true));
     }
 
-    /** Falls back to the last minute if the agent has measured no single seconds, as with a long tick. */
+    /** Returns the CPU use during the recent waits. If no wait was measured, as with a long tick, returns the containers' use in the last minute. */
     public List<Consumption> all() {
         List<ContainerState> running = model.shownContainers();
         return hasWaits() ? duringWaits(running) : inLastMinute(running);

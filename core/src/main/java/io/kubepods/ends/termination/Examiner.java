@@ -131,7 +131,10 @@ final class Examiner {
                 .pod(pod.namespace(), pod.name(), pod.uid())
                 .containers(ended)
                 .oom(oom == null ? null : KillRecords.completed(oom, pod, exit.container.name()))
-                .shortage(end.shortage() == null && oom != null ? observations.shortage(oom) : end.shortage())
+                .shortage(
+                        end.shortage() == null && oom != null
+                                ? observations.shortages().of(oom)
+                                : end.shortage())
                 .history(end.history().isEmpty() ? observations.timelines(pod.uid(), ended, time) : end.history()));
     }
 
@@ -206,8 +209,9 @@ final class Examiner {
             Pod pod, Instant time, TerminationCause cause, EndedContainer container, @Nullable OomIncident survived) {
         List<EndedContainer> ended = List.of(container);
         Killer killer = container.killer();
-        Shortage shortage =
-                killer != null && killer.isOomHandler() ? observations.shortage(pod.uid(), time, null) : null;
+        Shortage shortage = killer != null && killer.isOomHandler()
+                ? observations.shortages().of(pod.uid(), time, null)
+                : null;
         recorder.record(of(pod, time, cause)
                 .containers(ended)
                 .oom(survived)
@@ -244,7 +248,7 @@ final class Examiner {
                 .map(each -> stopped(known, pod, each.getKey(), each.getValue(), time))
                 .toList();
         Shortage shortage = "memory".equals(disruption.resource())
-                ? observations.shortage(uid, time, disruption.threshold())
+                ? observations.shortages().of(uid, time, disruption.threshold())
                 : null;
         recorder.record(of(pod, time, Causes.of(disruption))
                 .containers(ended)

@@ -64,22 +64,22 @@ public final class NetDev {
         }
     }
 
-    private final int most;
+    private final int maxInterfaces;
     private final List<Interface> known = new ArrayList<>(1);
     private final long[] columns = new long[COLUMNS];
     private List<Interface> interfaces = List.of();
 
-    /** @param most how many interfaces are kept, because a pod can create any number */
-    NetDev(int most) {
-        this.most = most;
+    /** @param maxInterfaces how many interfaces are kept, because a pod can create any number */
+    NetDev(int maxInterfaces) {
+        this.maxInterfaces = maxInterfaces;
     }
 
-    /** So much of the file is worth reading. */
-    int longest() {
-        return most * LONGEST_LINE;
+    /** The most bytes to read from the file. */
+    int maxBytes() {
+        return maxInterfaces * LONGEST_LINE;
     }
 
-    /** The interfaces of the last text. A new list if there is another interface, or one less. */
+    /** The interfaces of the last read. The list is replaced only if an interface was added or removed. */
     public List<Interface> interfaces() {
         return interfaces;
     }
@@ -149,8 +149,7 @@ public final class NetDev {
     }
 
     /**
-     * Stores the columns of an interface. One that was created or removed between two pieces can make the kernel list another one twice. Then
-     * the first counts.
+     * Stores the columns of an interface. The kernel can list one twice if the interfaces change between two pieces. The first line then counts.
      *
      * @param expected the interface's index if nothing has changed
      * @return the expected index of the next one
@@ -169,7 +168,7 @@ public final class NetDev {
                 return at + 1;
             }
         }
-        if (count < most) {
+        if (count < maxInterfaces) {
             String name = new String(text, from, to - from, StandardCharsets.UTF_8);
             if (name.indexOf('\uFFFD') < 0) { // otherwise two interfaces could have the same label
                 Interface found = new Interface(name, Arrays.copyOfRange(text, from, to));

@@ -95,7 +95,7 @@ public final class NetworkReader {
         int length = 0;
         try {
             long offset = 0;
-            while (offset < devices.longest() && (length = reader.readText(file, offset, now)) > 0) {
+            while (offset < devices.maxBytes() && (length = reader.readText(file, offset, now)) > 0) {
                 if (!devices.parse(reader.text(), length)) {
                     reader.countMalformed(file, now);
                 }

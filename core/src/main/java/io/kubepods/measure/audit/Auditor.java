@@ -208,11 +208,11 @@ public final class Auditor {
             Audit audit, Cgroup slice, NodeStatus status, List<? extends AuditedPod> pods, long pending, long now) {
         if (slice.role() == CgroupName.Role.KUBEPODS) {
             if (audit.isOutdated(status, facts, false)) {
-                audit.expect(Expected.ofKubepods(status, facts), false);
+                audit.expect(ExpectedSlices.kubepods(status, facts), false);
             }
         } else if (slice.name().qos() == QosClass.BESTEFFORT) {
             if (audit.isOutdated(slice, facts, false)) {
-                audit.expect(Expected.ofBestEffort(), false);
+                audit.expect(ExpectedSlices.bestEffort(), false);
             }
         } else if (pending < 0) {
             audit.forget();
@@ -244,7 +244,7 @@ public final class Auditor {
         if (audit.isOutdated(slice, facts, false) || least != leastMillis || most != mostMillis) {
             leastMillis = least;
             mostMillis = most;
-            audit.expect(Expected.ofBurstable(least, most), false);
+            audit.expect(ExpectedSlices.burstable(least, most), false);
         }
     }
 }

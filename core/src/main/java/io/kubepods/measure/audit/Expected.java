@@ -7,7 +7,6 @@ import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.Cpu;
 import io.kubepods.model.kubelet.KubeletConfig;
 import io.kubepods.model.kubelet.Memory;
-import io.kubepods.model.kubelet.NodeStatus;
 import io.kubepods.model.kubelet.OomScoreAdj;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSpec;
@@ -20,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the expected content of the files of a container, pod or slice from the spec. If nothing more is known about the node, all
+ * Computes the expected content of the files of a container or pod from the spec. If nothing more is known about the node, all
  * values are accepted that any kubelet from 1.25 to 1.37, any container runtime and either cgroup driver may write.
  *
  * <p>The formulas and their sources are in {@link Cpu}, {@link Memory}, {@link OomScoreAdj} and {@link PodResources}.
@@ -274,67 +273,9 @@ public final class Expected {
                 isKubeProxy ? accepted.or(KUBE_PROXY) : accepted);
     }
 
-    public static List<Expectation> ofBestEffort() {
-        return List.of(noQuota(), new Expectation(EnforcedFile.CPU_WEIGHT, null, NumberSet.of(1)));
-    }
-
-    /**
-     * Returns the expected files of the burstable slice. The kubelet writes its weight every minute and before it creates a pod
-     * (setCPUCgroupConfig of pkg/kubelet/cm/qos_container_manager_linux.go, 1.25 to 1.36).
-     *
-     * @param leastMillis the CPU requests of its pods, each rounded up to thousandths of a core, without those of terminating pods
-     * @param mostMillis the same sum, including terminating pods and pods that have no cgroup yet
-     */
-    public static List<Expectation> ofBurstable(long leastMillis, long mostMillis) {
-        return List.of(
-                noQuota(),
-                new Expectation(
-                        EnforcedFile.CPU_WEIGHT,
-                        new Asked(Setting.CPU_REQUEST, mostMillis, Owner.PODS),
-                        NumberSet.of().orBetween(linear(leastMillis), linear(mostMillis))));
-    }
-
-    /**
-     * Returns the expected files of kubepods (pkg/kubelet/cm/node_container_manager_linux.go, 1.30 to 1.36). Its memory.max is the
-     * allocatable memory plus the eviction threshold and huge pages, or the whole memory if the kubelet does not enforce a limit.
-     */
-    public static List<Expectation> ofKubepods(NodeStatus status, NodeFacts node) {
-        List<Expectation> files = new ArrayList<>();
-        files.add(noQuota());
-        KubeletConfig config = node.config();
-        boolean mayBeEnforced = config == null || config.enforcePods();
-        boolean mayBeUnenforced = config == null || !config.enforcePods();
-        long millis = status.allocatable().cpuMillis();
-        long capacity = status.capacity().cpuMillis();
-        if (millis > 0 && capacity > 0) {
-            NumberSet weight = mayBeEnforced ? NumberSet.of(linear(millis)) : NumberSet.of();
-            files.add(new Expectation(
-                    EnforcedFile.CPU_WEIGHT,
-                    new Asked(Setting.ALLOCATABLE_CPU, millis),
-                    mayBeUnenforced ? weight.or(linear(capacity)) : weight));
-        }
-        long allocatable = status.allocatable().memoryBytes();
-        if (config != null && node.memory() > 0) {
-            long limit = config.enforcePods() ? config.allocatableMemory(node.memory()) : node.memory();
-            files.add(new Expectation(
-                    EnforcedFile.MEMORY_MAX,
-                    new Asked(Setting.UNRESERVED_MEMORY, limit),
-                    NumberSet.of(node.wholePages(limit))));
-        } else if (allocatable > 0 && node.memory() >= allocatable) {
-            files.add(new Expectation(
-                    EnforcedFile.MEMORY_MAX,
-                    new Asked(Setting.ALLOCATABLE_MEMORY, allocatable),
-                    NumberSet.of().orBetween(node.wholePages(allocatable), node.memory())));
-        }
-        return files;
-    }
-
-    private static long linear(long milliCpu) {
+    /** The cpu.weight that the kubelet itself writes for a request. A container runtime may use another formula. */
+    static long kubeletWeight(long milliCpu) {
         return Cpu.WeightFormula.LINEAR.weight(Cpu.shares(milliCpu));
-    }
-
-    private static Expectation noQuota() {
-        return new Expectation(EnforcedFile.CPU_MAX, null, new QuotaSet(0, 0, true));
     }
 
     /** Returns the expected files of a pod's own cgroup, which the kubelet writes. */
@@ -377,7 +318,7 @@ public final class Expected {
     private static Expectation podCpuWeight(PodSpec pod, PodResources resources) {
         boolean isBestEffort = QosClass.of(pod) == QosClass.BESTEFFORT; // its overhead does not count
         long milliCpu = isBestEffort ? 0 : Math.max(0, resources.requests().cpuMillis());
-        NumberSet weight = NumberSet.of(linear(milliCpu));
+        NumberSet weight = NumberSet.of(kubeletWeight(milliCpu));
         return new Expectation(
                 EnforcedFile.CPU_WEIGHT,
                 milliCpu == 0

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Measures how long containers wait for CPUs that others use. It reads each container's cpu.pressure every ten seconds.
  *
- * <p>While the node is short of CPU, it reads the containers that have waited every second.
+ * <p>While the node is short of CPU, it also reads once a second, but only the containers that have recently waited.
  */
 final class CpuPressureReader {
     static final CgroupFile[] PRESSURE = {CgroupFile.CPU_PRESSURE};
@@ -62,7 +62,7 @@ final class CpuPressureReader {
     }
 
     /**
-     * Pressure includes throttling, which is subtracted. So the containers must have the throttled time of this tick.
+     * Call after this tick has read the containers' throttled time, because that time is subtracted from the pressure.
      *
      * @param throttledMicros of all containers so far, summed over CPUs
      */
@@ -108,7 +108,7 @@ final class CpuPressureReader {
             long throttled = Math.max(0, container.throttling().stalled().micros());
             waits.contention().add(now, full, throttled, container.usageMicros());
         }
-        long weight = container.cgroup().sample().single(CgroupFile.CPU_WEIGHT); // scrapes read it
+        long weight = container.cgroup().sample().single(CgroupFile.CPU_WEIGHT); // from the last scrape
         return waits.addPressure(now, container.hasQuotaAbovePod() ? Value.ABSENT : full, weight, shortage);
     }
 }

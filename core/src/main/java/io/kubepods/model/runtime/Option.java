@@ -9,12 +9,13 @@ public enum Option {
     MAX_RAM_PERCENTAGE("-XX:MaxRAMPercentage"),
     MAX_RAM_FRACTION("-XX:MaxRAMFraction"),
     MIN_RAM_PERCENTAGE("-XX:MinRAMPercentage"),
-    /** Without -Xmx, the JVM's heap may not be its percentage of the container's limit. */
+    /** Stands for any option that changes how the JVM sizes its default heap. Without -Xmx, the heap may then not be a percentage of the limit. */
     OTHER_RAM("-XX:MaxRAM"),
-    /** The JVM may reserve fewer addresses for classes than usual. */
+    /** Stands for any option that can shrink the address space that the JVM reserves for classes. */
     CLASS_SPACE("-XX:CompressedClassSpaceSize"),
-    /** Some options are from this variable, which Java 8 ignores. */
+    /** Present if this variable sets any of these options. Java 8 ignores it. */
     SINCE_JAVA_9("JDK_JAVA_OPTIONS"),
+    /** Stands for any option that chooses a garbage collector. */
     COLLECTOR("-XX:+UseG1GC"),
     ACTIVE_PROCESSORS("-XX:ActiveProcessorCount"),
     COLLECTOR_THREADS("-XX:ParallelGCThreads"),

@@ -352,18 +352,18 @@ class ExpectedTest {
 
     @Test
     void theSlices() {
-        assertEquals("1", accepted(byFile(Expected.ofBestEffort()), EnforcedFile.CPU_WEIGHT));
-        assertEquals("max", accepted(byFile(Expected.ofBestEffort()), EnforcedFile.CPU_MAX));
-        assertEquals("1", accepted(byFile(Expected.ofBurstable(0, 0)), EnforcedFile.CPU_WEIGHT));
-        assertEquals("20 to 39", accepted(byFile(Expected.ofBurstable(500, 1_000)), EnforcedFile.CPU_WEIGHT));
+        assertEquals("1", accepted(byFile(ExpectedSlices.bestEffort()), EnforcedFile.CPU_WEIGHT));
+        assertEquals("max", accepted(byFile(ExpectedSlices.bestEffort()), EnforcedFile.CPU_MAX));
+        assertEquals("1", accepted(byFile(ExpectedSlices.burstable(0, 0)), EnforcedFile.CPU_WEIGHT));
+        assertEquals("20 to 39", accepted(byFile(ExpectedSlices.burstable(500, 1_000)), EnforcedFile.CPU_WEIGHT));
         NodeStatus status = KubeletText.node(
                 new Quantities(4_000, 8 * GIB), new Quantities(3_920, 7 * GIB - (100 << 20)), 0, 34, null);
-        Map<EnforcedFile, Expectation> open = byFile(Expected.ofKubepods(status, UNKNOWN));
+        Map<EnforcedFile, Expectation> open = byFile(ExpectedSlices.kubepods(status, UNKNOWN));
         assertEquals("154 or 157", accepted(open, EnforcedFile.CPU_WEIGHT));
         assertEquals("7411335168 to 8589934592", accepted(open, EnforcedFile.MEMORY_MAX));
-        Map<EnforcedFile, Expectation> told = byFile(Expected.ofKubepods(status, facts(34, memoryQos(0.9, false))));
+        Map<EnforcedFile, Expectation> told = byFile(ExpectedSlices.kubepods(status, facts(34, memoryQos(0.9, false))));
         assertEquals("7516192768", accepted(told, EnforcedFile.MEMORY_MAX));
-        assertFalse(byFile(Expected.ofKubepods(NodeStatus.UNKNOWN, UNKNOWN)).containsKey(EnforcedFile.MEMORY_MAX));
+        assertFalse(byFile(ExpectedSlices.kubepods(NodeStatus.UNKNOWN, UNKNOWN)).containsKey(EnforcedFile.MEMORY_MAX));
     }
 
     @ParameterizedTest
@@ -468,9 +468,9 @@ class ExpectedTest {
     void kubepodsWhereAllocatableIsNotEnforced() {
         NodeStatus status =
                 KubeletText.node(new Quantities(4_000, 8 * GIB), new Quantities(3_000, 7 * GIB), 0, 34, null);
-        assertEquals("118 or 157", accepted(byFile(Expected.ofKubepods(status, UNKNOWN)), EnforcedFile.CPU_WEIGHT));
+        assertEquals("118 or 157", accepted(byFile(ExpectedSlices.kubepods(status, UNKNOWN)), EnforcedFile.CPU_WEIGHT));
         KubeletConfig open = KubeletText.config("enforcePods=false reserved=1024");
-        Map<EnforcedFile, Expectation> files = byFile(Expected.ofKubepods(status, facts(34, open)));
+        Map<EnforcedFile, Expectation> files = byFile(ExpectedSlices.kubepods(status, facts(34, open)));
         assertEquals("157", accepted(files, EnforcedFile.CPU_WEIGHT));
         assertEquals("8589934592", accepted(files, EnforcedFile.MEMORY_MAX));
     }

@@ -117,6 +117,13 @@ public record Manifest(
                 .build();
     }
 
+    static List<ContainerSpec> withResources(
+            List<ContainerSpec> containers, Function<ContainerSpec, Resources> resources) {
+        return containers.stream()
+                .map(each -> new ContainerSpec(each.name(), resources.apply(each), each.sidecar()))
+                .toList();
+    }
+
     /**
      * A strategic merge patch. It has the unchanged values of a changed container too, because a missing request would follow its limit. An
      * unchanged limit that the template lacks is left out.

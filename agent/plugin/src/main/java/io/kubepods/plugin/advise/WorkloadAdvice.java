@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
  * The requests and limits of one workload.
  *
  * @param risk above 2 if a memory limit is too low, above 1 if a CPU limit is, above 0 if a request is
- * @param freedCores by all pods together; negative if they request more. The same for {@code freedBytes}.
+ * @param freedCores the drop in the CPU requests of all pods together; negative if they rise. {@code freedBytes} is the same for memory.
  * @param patch null if the workload has no template that can be patched
  */
 public record WorkloadAdvice(
@@ -32,7 +32,7 @@ public record WorkloadAdvice(
         }
     }
 
-    /** @param blocked the value that it should have, if something prevents that */
+    /** @param blocked the value that the container needs, if something keeps {@code recommended} from reaching it; otherwise null */
     public record Setting(
             String setting,
             @Nullable String now,
@@ -49,7 +49,7 @@ public record WorkloadAdvice(
         }
     }
 
-    /** @param hasHistory false if values can only rise */
+    /** @param hasHistory false if no history was read. No value is then lowered */
     public record Report(Coverage coverage, boolean hasHistory, List<WorkloadAdvice> workloads) {}
 
     double savings() {

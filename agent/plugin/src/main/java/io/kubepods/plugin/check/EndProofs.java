@@ -229,9 +229,9 @@ final class EndProofs {
                         .isEmpty()) {
             return replace(end, instance, Stopped.sandboxLost().id(Stopped.ID)).evidence(sandbox.quote(now));
         }
-        Event precedent = probe.precedent().orElse(null);
-        if (precedent != null) {
-            return replace(end, instance, probe.problem(precedent, "probably killed", seen, now))
+        Event otherKill = probe.killOfOtherInstance().orElse(null);
+        if (otherKill != null) {
+            return replace(end, instance, probe.problem(otherKill, "probably killed", seen, now))
                     .suspicion(
                             "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
         }

@@ -30,14 +30,14 @@ final class KubeconfigUser {
     private final String name;
     private final Entry user;
     private final KubectlSettings flags;
-    private final boolean isForPerson;
+    private final boolean actsAsKubectl;
 
-    KubeconfigUser(KubeconfigFiles files, String name, Entry user, KubectlSettings flags, boolean isForPerson) {
+    KubeconfigUser(KubeconfigFiles files, String name, Entry user, KubectlSettings flags, boolean actsAsKubectl) {
         this.files = files;
         this.name = name;
         this.user = user;
         this.flags = flags;
-        this.isForPerson = isForPerson;
+        this.actsAsKubectl = actsAsKubectl;
     }
 
     private IOException invalid(String problem) {
@@ -47,7 +47,7 @@ final class KubeconfigUser {
     Credentials credentials(String contextName, ClusterInfo cluster, Kuberc kuberc) throws IOException {
         boolean hasToken = user.has("token") || user.has("tokenFile");
         JsonNode provider = user.settings().path("auth-provider");
-        if (isForPerson && !hasToken && provider.path("config").has("refresh-token")) {
+        if (actsAsKubectl && !hasToken && provider.path("config").has("refresh-token")) {
             return new OidcLogin(login(), files.paths(), contextName, name, flags);
         }
         if (provider.isObject() && !hasToken && storedToken(user).isEmpty()) {
@@ -74,7 +74,7 @@ final class KubeconfigUser {
         } else if (password.length() > 1) {
             authorization = Login.basic(password).authorization();
         }
-        if (isForPerson && !user.hasContent("client-certificate")) {
+        if (actsAsKubectl && !user.hasContent("client-certificate")) {
             return new Login(authorization, "", ""); // kubectl ignores a key without a certificate
         }
         return new Login(authorization, user.content("client-certificate"), user.content("client-key"));
@@ -127,13 +127,13 @@ final class KubeconfigUser {
             throw invalid("the apiVersion of exec is " + (version.isEmpty() ? "missing" : version) + ", not one of "
                     + String.join(", ", EXEC_VERSIONS));
         }
-        if (text(exec, "interactiveMode").equals("Always") && !(isForPerson && ExecPlugin.hasTerminal())) {
+        if (text(exec, "interactiveMode").equals("Always") && !(actsAsKubectl && ExecPlugin.hasTerminal())) {
             throw invalid("exec has interactiveMode Always, but there is no terminal");
         }
         Path program = program(exec);
         kuberc.check(program, flags.environment());
         boolean needsCluster = Yaml.isTrue(text(exec, "provideClusterInfo"));
-        return new ExecPlugin(exec, program.toString(), needsCluster ? cluster.read() : null, isForPerson);
+        return new ExecPlugin(exec, program.toString(), needsCluster ? cluster.read() : null, actsAsKubectl);
     }
 
     private Path program(JsonNode exec) throws IOException {

@@ -92,15 +92,15 @@ public final class Table<T> {
                 continue;
             }
             if (family.sparse() != null) {
-                sparse(family.sparse(), template, labelled.byName, labelled.labels(family))
+                sparse(family.sparse(), template, labelled.sorted, labelled.labels(family))
                         .addTo(scrape);
             } else {
                 grids.add(new Grid<>(family, new FamilyValues(template, labelled.labels(family), null)));
             }
         }
-        for (int from = 0; from < labelled.byName.size(); from += SUBJECTS_AT_ONCE) {
-            int to = Math.min(from + SUBJECTS_AT_ONCE, labelled.byName.size());
-            addRows(List.copyOf(labelled.byName.subList(from, to)), grids, exemplars, scrape.format);
+        for (int from = 0; from < labelled.sorted.size(); from += SUBJECTS_AT_ONCE) {
+            int to = Math.min(from + SUBJECTS_AT_ONCE, labelled.sorted.size());
+            addRows(List.copyOf(labelled.sorted.subList(from, to)), grids, exemplars, scrape.format);
         }
         grids.forEach(grid -> grid.values.addTo(scrape));
     }

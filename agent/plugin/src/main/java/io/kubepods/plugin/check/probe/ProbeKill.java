@@ -29,13 +29,14 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
     /** The kubelet sends its Events from a queue, so they can arrive after the status. */
     public static final Duration LATE_EVENTS = Duration.ofSeconds(15);
 
+    /** The longest time that is expected between a probe's last failure and the container's exit. */
     private static final Duration TIME_TO_STOP = Duration.ofMinutes(2);
 
     /** At its rate limit, the kubelet sends one Event every five minutes, which may be about something else. */
     private static final Duration RARE_EVENTS = Duration.ofMinutes(15);
 
-    /** So many failures point to the probe, whatever the other Events say. */
-    private static final int COUNTLESS = 100;
+    /** From this count on, a probe's failures suggest a kill even if no Event can have been lost. */
+    private static final int MANY_EVENTS = 100;
 
     private Events kills() {
         return events.ofContainer(container)
@@ -43,17 +44,17 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
                 .where(event -> KILLING.matcher(event.message()).find());
     }
 
-    /** Times are whole seconds, and the kill of the previous instance can be in the second of this one's start. */
+    /** Returns the Killing Event of this instance. The search starts a second late, because the previous instance's kill can be in the same second. */
     public Optional<Event> proof() {
         return kills().where(event -> event.occurred(startedAt.plusSeconds(1), endedAt.plusSeconds(1)))
                 .newest();
     }
 
-    /** Returns the kill of other instances, if that of this one may be hidden in its count or was dropped by the rate limit. */
-    public Optional<Event> precedent() {
+    /** Returns another instance's Killing Event if this instance's may be missing. The kubelet merges repeated Events, and drops some at its rate limit. */
+    public Optional<Event> killOfOtherInstance() {
         return kills().where(event -> event.first().isBefore(endedAt))
                 .where(event -> (event.last().isAfter(endedAt) && event.count() > 2) || events.mayLackNormal(endedAt))
-                .where(event -> canHaveEnded(probe(event)))
+                .where(event -> canHaveKilled(probe(event)))
                 .newest();
     }
 
@@ -62,17 +63,17 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
         boolean mayBeLost = events.mayLackNormal(endedAt) || events.mayHaveExpired(endedAt, now);
         return killingProbes()
                 .filter(probe -> probe.exists()
-                        && canHaveEnded(probe)
+                        && canHaveKilled(probe)
                         && probe.failures().occurrences() >= probe.times().failureThreshold())
                 .flatMap(probe -> probe.failures().since(endedAt.minus(longestSilence(probe))).all().stream())
-                .filter(event -> !event.first().isAfter(endedAt) && (mayBeLost || event.count() >= COUNTLESS))
+                .filter(event -> !event.first().isAfter(endedAt) && (mayBeLost || event.count() >= MANY_EVENTS))
                 .findFirst();
     }
 
-    /** In a long crash loop, BackOff takes most of the Events that the rate limit allows. */
+    /** Returns how long before the exit the last Event of a failure may be. In a long crash loop, BackOff takes most of the Events that the rate limit allows. */
     private Duration longestSilence(Probe probe) {
-        if (probe.failures().occurrences() >= COUNTLESS
-                && events.withReason("BackOff").occurrences() >= COUNTLESS) {
+        if (probe.failures().occurrences() >= MANY_EVENTS
+                && events.withReason("BackOff").occurrences() >= MANY_EVENTS) {
             return Duration.ofHours(1);
         }
         return events.mayBeRateLimited() ? RARE_EVENTS : TIME_TO_STOP;
@@ -83,15 +84,15 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
     }
 
     public boolean isPossible() {
-        return killingProbes().anyMatch(probe -> probe.exists() && canHaveEnded(probe));
+        return killingProbes().anyMatch(probe -> probe.exists() && canHaveKilled(probe));
     }
 
-    /** Both times of the age are rounded down, so it may be a second too low. */
-    private boolean canHaveEnded(Probe probe) {
+    /** True if the instance's age fits a kill by this probe, or if the spec lacks the probe. The age gets an extra second, because times are rounded down. */
+    private boolean canHaveKilled(Probe probe) {
         Duration age = Duration.between(startedAt, endedAt).plusSeconds(1);
-        boolean isOver = probe.type().equals("startup")
+        boolean isPastStartup = probe.type().equals("startup")
                 && age.minus(TIME_TO_STOP).compareTo(probe.times().latestFirstFailure()) > 0;
-        return !probe.exists() || (age.compareTo(probe.times().earliestFailure()) >= 0 && !isOver);
+        return !probe.exists() || (age.compareTo(probe.times().earliestFailure()) >= 0 && !isPastStartup);
     }
 
     /** Returns why Events cannot refute a kill; null if they can. */
