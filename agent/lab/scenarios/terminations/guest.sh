@@ -40,8 +40,9 @@ while sleep 1; do
   echo "time $EPOCHSECONDS"
   curl -s "$agent/metrics?name%5B%5D=kubepods_pod_eviction_rank" || true
 done >"$out/ranks" &
-# The kubelet's statistics can be 15 s old. Without a request, this pod is above it in all of them.
-run_pod hog 'hold 8, sleep 15, fill 60' 0 'priorityClassName: high'
+# The kubelet's first statistics of a pod can show an empty cgroup, and the next take up to 20 s (10 s plus jitter; manager/container.go of cAdvisor 0.62).
+# So this pod waits for those. It has no request, so it is above its request in all later statistics.
+run_pod hog 'hold 8, sleep 25, fill 60' 0 'priorityClassName: high'
 await has victim '.status.phase == "Failed"'
 kill $!
 journalctl -u kubelet -o short-unix --since "@$began" | grep 'ranked for eviction' >"$out/kubelet-ranks"
