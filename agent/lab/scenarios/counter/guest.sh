@@ -68,4 +68,5 @@ cause_kills after
 await has_series "timestamp(kubepods_agent_build_info) > $EPOCHSECONDS + 140"
 query "$(<"$share/query")" >"$out/agent.json"
 query 'group by (alertname, namespace, pod) (last_over_time(ALERTS{alertstate="firing"}[1h]))' >"$out/alerts.json"
+query 'max_over_time((increase(kubepods_container_oom_kills_total[5m]) > 0)[1h:15s])' >"$out/processes.json"
 query 'max_over_time(kubepods_ooms_total[1h])' >"$out/series.json"

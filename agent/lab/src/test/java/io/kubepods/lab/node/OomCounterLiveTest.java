@@ -74,6 +74,14 @@ class OomCounterLiveTest {
         assertEquals(kills, byPod("agent.json"));
     }
 
+    /** The Jobs among these pods are killed as soon as they start. */
+    @Test
+    void theCounterOfProcessesRisesForEachKilledPod() throws IOException {
+        assertEquals(
+                killsInKernelLog().keySet(),
+                lab.results("processes.json").map(OomCounterLiveTest::pod).collect(Collectors.toSet()));
+    }
+
     @Test
     void bothPlainAlertsFire() throws IOException {
         assertEquals(killsInKernelLog().keySet(), podsWith("KubepodsOomKill"));
