@@ -43,6 +43,7 @@ helm install agents deploy/chart --namespace observing --create-namespace --set 
 await find_agent
 
 sed 's|https://chat.example.com|http://127.0.0.1:9099|' deploy/rules/alertmanager.yaml >/run/alertmanager.yaml
+cp deploy/rules/kubepods.tmpl /run/
 echo 'global: {pagerduty_url: "http://127.0.0.1:9099/pagerduty"}' >>/run/alertmanager.yaml
 ln -s /host/usr/share/prometheus /usr/share/ # Debian's Alertmanager has its templates there
 /host/usr/bin/prometheus-alertmanager --config.file=/run/alertmanager.yaml --storage.path=/run/alertmanager --cluster.listen-address= \

@@ -1,6 +1,7 @@
 package io.kubepods.agent.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.GoldenFile;
@@ -10,6 +11,7 @@ import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Family;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Level;
+import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.StartedDemo;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
@@ -49,6 +51,12 @@ class ReadmeTest {
                 .collect(Collectors.joining("\n"));
         assertEquals(4, lines.lines().count(), lines);
         check(Path.of("../README.md"), "series", "```\n" + lines + "\n```\n");
+    }
+
+    @Test
+    void theReadmeHasTheNumberOfDefaultAlerts() throws IOException {
+        int alerts = Rules.all(Rules.WORKLOADS).size();
+        assertTrue(Files.readString(Path.of("../README.md")).contains("The chart adds " + alerts + " alerts,"));
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.kubepods.lab.alerts;
 
 import io.kubepods.Repository;
 import io.kubepods.agent.support.AlertNode;
-import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.TestPod;
 import java.io.IOException;
@@ -52,7 +52,10 @@ class PrometheusFirstKillLiveTest {
     private SimulatedRuler ruler(Store store, IntPredicate sees) {
         SimulatedRuler ruler = new SimulatedRuler(store, Rules.PLAIN);
         for (int i = 0; i < node.scrapes.size(); i += store.scrapeSeconds / node.scrapeSeconds) {
-            ruler.add(sees.test(i) ? Exposition.of(node.scrapes.get(i), "kubepods_ooms_total") : List.of(), node.start);
+            List<Sample> counters = node.scrapes.get(i).stream()
+                    .filter(each -> each.name().matches("kubepods_(ooms|container_oom_kills)_total"))
+                    .toList();
+            ruler.add(sees.test(i) ? counters : List.of(), node.start);
         }
         return ruler;
     }
@@ -61,6 +64,8 @@ class PrometheusFirstKillLiveTest {
         String counted = "sum(" + query("README.md", "# The OOM kills") + ")";
         ruler.expect(counted + " == bool " + kills, "{}");
         ruler.expect("max_over_time(" + counted + "[20m:5s]) == bool " + kills, "{}");
+        String killed = query("README.md", "# The containers that were OOM-killed");
+        ruler.expect("count(max_over_time((" + killed + ")[20m:5s]))", "{}");
         ruler.expect(FIRED, "{}");
         ruler.check(directory);
     }
@@ -109,6 +114,27 @@ class PrometheusFirstKillLiveTest {
         SimulatedRuler ruler = new SimulatedRuler(Rules.PLAIN);
         node.scrapes.forEach(scrape -> ruler.add(scrape, node.start));
         ruler.expect("(" + query("docs/queries.md", "# needs the label team") + ") > 0", "{label_team=\"orders\"}");
+        ruler.check(directory);
+    }
+
+    @Test
+    void runsThatEndBeforeTheirFirstScrapeCountForTheirTeam() throws IOException, InterruptedException {
+        for (int secondsToKill : new int[] {100, 3, 3, 3}) {
+            node.pass(Store.PROMETHEUS.scrapeSeconds + 1 - node.second() % Store.PROMETHEUS.scrapeSeconds);
+            TestPod run = node.create("CronJob", "shop", "report-" + node.second())
+                    .withTeam("orders")
+                    .startNow();
+            node.pass(secondsToKill);
+            run.killProcess().fail(137, "OOMKilled");
+            node.pass(300);
+            run.delete();
+        }
+        node.idle(1_200);
+
+        SimulatedRuler ruler = new SimulatedRuler(Rules.PLAIN);
+        node.scrapes.forEach(scrape -> ruler.add(scrape, node.start));
+        String byTeam = query("docs/queries.md", "# needs the label team");
+        ruler.expect("((" + byTeam + ") > 0) == bool 4", "{label_team=\"orders\"}");
         ruler.check(directory);
     }
 

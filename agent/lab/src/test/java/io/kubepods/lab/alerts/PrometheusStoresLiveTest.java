@@ -139,7 +139,7 @@ class PrometheusStoresLiveTest {
 
     private Path rulesOfTheManual() throws IOException {
         String rules = Pattern.compile("(?s)```yaml\nprometheusRule:\n  additionalRules:\n(.*?)```")
-                .matcher(Files.readString(Repository.path("docs/queries.md")))
+                .matcher(Files.readString(Repository.path("docs/alerts.md")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining("", Files.readString(Rules.PLAIN) + "- name: own\n  rules:\n", ""));
@@ -163,6 +163,42 @@ class PrometheusStoresLiveTest {
         for (JsonNode rule : Rules.all(file)) {
             ruler.expect("group(" + SimulatedRuler.firing("min", "alertname=" + rule.path("alert")) + ")", "{}");
         }
+        ruler.check(directory);
+    }
+
+    /** The gauge is 0 in four minutes of five, but a third of all periods are throttled. */
+    @Test
+    void thePlainRatioSeesAQuietServerThatIsThrottledWhileItWorks() throws Exception {
+        play(Store.PROMETHEUS, Rules.PLAIN, "essential", (node, pod) -> {
+            for (int round = 0; round < 6; round++) {
+                pod.throttle(150);
+                node.repeat(5 * MINUTE, 1, () -> pod.main.addWork(1, 1));
+            }
+        });
+
+        expectOnce("ThrottleRatioHigh", 15, 31);
+        expectOnly("ThrottleRatioHigh");
+    }
+
+    /** The gauge is 1 in most minutes, but these have few periods. Less than a tenth of all periods are throttled. */
+    @Test
+    void thePlainRatioIgnoresAServerThatIsOnlyThrottledWhileNearlyIdle() throws Exception {
+        play(Store.PROMETHEUS, Rules.PLAIN, "essential", (node, pod) -> {
+            for (int round = 0; round < 6; round++) {
+                node.repeat(MINUTE, 1, () -> pod.main.addSteadyWork(10, 1));
+                node.repeat(4 * MINUTE / 5, 5, () -> pod.throttle(1));
+            }
+        });
+
+        expectOnly("");
+    }
+
+    @Test
+    void thePlainAlertFiresForEachOfTwoKills() throws Exception {
+        play(Store.PROMETHEUS, Rules.PLAIN, "essential", (node, pod) -> node.repeat(2, 18 * MINUTE, pod::oomKill));
+
+        String isFiring = "(count(ALERTS{alertname='KubepodsOomKill'}) or vector(0))";
+        ruler.expect("resets(" + isFiring + "[1d:30s]) == bool 2", "{}");
         ruler.check(directory);
     }
 

@@ -27,7 +27,7 @@ class PrometheusQueriesLiveTest {
                 // In essential, it needs a memory limit in spec.resources. PrometheusPodLevelLiveTest has one.
                 .filter(query -> !profile.equals("essential") || !query.startsWith("# whole pods"))
                 .filter(query -> !query.startsWith("# needs the label team")
-                        && !query.endsWith("[1h])) > 0")) // PrometheusFirstKillLiveTest has both
+                        && !query.matches("(?s)# The .*OOM.*increase.*")) // PrometheusFirstKillLiveTest has these
                 .toList();
         String jobs = """
                 - {job_name: agent, static_configs: [{targets: ['127.0.0.1:%d'], labels: {node: aks-general-0}}]}
