@@ -13,8 +13,18 @@ def throttled_micros(stat):
     return stat['throttled_time'] // 1000 if IS_V1 else stat['throttled_usec']
 
 
+def waits_micros(directory):
+    """Returns the totals of some and full in cpu.pressure."""
+    return [int(line.split('total=')[1]) for line in (directory / 'cpu.pressure').read_text().splitlines()]
+
+
+def node_wait_micros():
+    return waits_micros(ROOT / 'unified' if IS_V1 else ROOT)[0]
+
+
 class Cgroup:
-    def __init__(self, name):
+    def __init__(self, name, weight=1):
+        """The weight is a share of the server's."""
         self.cpu = (ROOT / 'cpu' if IS_V1 else ROOT).resolve() / name
         self.usage = (ROOT / 'cpuacct' if IS_V1 else ROOT).resolve() / name
         self.pressure = (ROOT / 'unified' if IS_V1 else ROOT) / name  # only cgroup v2 has pressure files
@@ -24,7 +34,7 @@ class Cgroup:
         for directory in self.directories:
             directory.mkdir()
         # The server must wait for its quota, and not for other programs.
-        (self.cpu / ('cpu.shares' if IS_V1 else 'cpu.weight')).write_text('50000' if IS_V1 else '5000')
+        (self.cpu / ('cpu.shares' if IS_V1 else 'cpu.weight')).write_text(str(round(weight * (50_000 if IS_V1 else 5_000))))
 
     def __enter__(self):
         return self
@@ -54,8 +64,7 @@ class Cgroup:
         return [usage, stat['nr_periods'], stat['nr_throttled'], throttled_micros(stat)]
 
     def pressure_micros(self):
-        """Returns the totals of some and full."""
-        return [int(line.split('total=')[1]) for line in (self.pressure / 'cpu.pressure').read_text().splitlines()]
+        return waits_micros(self.pressure)
 
     def stalled_micros(self):
         return throttled_micros(fields(self.cpu / 'cpu.stat.local'))

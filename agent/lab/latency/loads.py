@@ -35,8 +35,21 @@ def share_of_core(rng, percent):
     return at_random(rng, 10 * percent / millis, millis)
 
 
+def batch(rng):
+    """Returns enough work for one core, all due at once."""
+    millis = rng.uniform(5, 25)
+    return [(0, millis)] * round(1000 * SECONDS / millis)
+
+
+def open_requests(shape):
+    """Returns how many requests a batch client keeps open, such as 2 for batch-2; None for other shapes."""
+    return int(shape.removeprefix('batch-')) if shape.startswith('batch-') else None
+
+
 def requests(shape, seed, cpus):
     """With more than two CPUs, each request has more work, so that limits above one core matter. load-130 asks for 130 % of one core."""
+    if open_requests(shape):
+        return batch(random.Random(seed))
     if shape.startswith('load-'):
         return share_of_core(random.Random(seed), int(shape.removeprefix('load-')))
     return sorted((time, millis * max(1, cpus / 2)) for time, millis in SHAPES[shape](random.Random(seed)))

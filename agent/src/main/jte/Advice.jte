@@ -1,6 +1,6 @@
 @param AdvicePage page
 !{var advice = page.advice();}
-@template.Subpage(title = "Recommended resources", time = page.time(), main = @`
+@template.Subpage(title = page.title(), time = page.time(), main = @`
   @for(var group : AdviceText.groups(advice))
     <h2>${group.heading()}</h2>
     <table class="advice">

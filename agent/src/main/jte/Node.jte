@@ -9,7 +9,7 @@
     <p>
       <span class="versions">kubepods-exporter ${page.version()} · Linux ${page.node().kernel()} ·</span>
       <a href="${page.metricsPath()}">metrics</a> · <a href="/api/v1/node">JSON</a> ·
-      <a href="/?view=advice">recommended resources</a>
+      <a href="/${query.adviceLink()}">recommended resources</a>
     </p>
   </header>
   <form id="filter" role="search" autocomplete="off">

@@ -22,4 +22,14 @@ public enum Clients {
         }
         return pod.isOnEachNode() || !pod.info().spec().isKnown() ? LIKELY : POSSIBLE;
     }
+
+    /**
+     * Returns true if the container counts as overloaded while it stays at its CPU limit. A Job, a worker without clients and an init container are
+     * meant to use their whole limit, so they are only "at their limit".
+     *
+     * @param pod null if the API does not have it
+     */
+    public static boolean canOverload(@Nullable Pod pod, String container) {
+        return of(pod) == LIKELY && (pod == null || !pod.info().spec().runsOnce(container));
+    }
 }

@@ -1,6 +1,8 @@
 package io.kubepods.measure;
 
 import io.kubepods.linux.cgroup.Value;
+import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the read path's markers for unknown values to null. */
@@ -22,5 +24,12 @@ public final class Known {
 
     public static @Nullable String text(String value) {
         return value.isEmpty() ? null : value;
+    }
+
+    /** Returns the sum of the amounts that are known. */
+    public static long sum(@Nullable Long... amounts) {
+        return Arrays.stream(amounts)
+                .mapToLong(each -> Objects.requireNonNullElse(each, 0L))
+                .sum();
     }
 }

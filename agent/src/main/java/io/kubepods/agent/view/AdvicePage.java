@@ -4,8 +4,16 @@ import io.kubepods.agent.server.http.Response;
 import io.kubepods.report.AdviceReport;
 import java.time.Instant;
 
-/** The page "Recommended resources". */
-record AdvicePage(AdviceReport advice, Instant time) {
+/**
+ * The page "Recommended resources".
+ *
+ * @param namespace that of the advice; "" for all
+ */
+record AdvicePage(AdviceReport advice, String namespace, Instant time) {
+    String title() {
+        return "Recommended resources" + (namespace.isEmpty() ? "" : " in " + namespace);
+    }
+
     Response render() {
         return Html.render(200, JteAdviceGenerated::render, this);
     }

@@ -47,6 +47,11 @@ record NodeQuery(ContainerOrder order, String namespace, String find, boolean is
                 + (all ? "&all=1" : "");
     }
 
+    /** Returns the link to the recommended resources, which keeps the namespace. */
+    String adviceLink() {
+        return "?view=advice" + parameter("namespace", namespace);
+    }
+
     static String label(ContainerOrder order) {
         return order.name().toLowerCase(Locale.ROOT);
     }

@@ -52,7 +52,7 @@ public final class PodSearch {
     }
 
     private static PodReport explain(NodeModel model, Terminations terminations, Reports reports, String asked) {
-        String[] parts = asked.split("/", -1);
+        String[] parts = asked.strip().replaceFirst("/$", "").split("/", -1);
         Map<String, PodState> running = new LinkedHashMap<>();
         model.shownPods().forEach(pod -> running.put(pod.toString(), pod));
         Map<String, List<Termination>> ended = terminations.log().detailed().stream()

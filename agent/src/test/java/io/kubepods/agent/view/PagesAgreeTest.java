@@ -54,10 +54,19 @@ class PagesAgreeTest {
         return Pattern.compile(pattern, Pattern.DOTALL).matcher(html).results();
     }
 
-    /** By the container's name; "" for the whole pod. */
     private static Map<String, JsonNode> blocks(String pod) throws Exception {
+        return blocksIn(page(pod));
+    }
+
+    /** Returns the blocks after a user has also taken the raises that no fix needs. Each then replaces the line above it. */
+    private static Map<String, JsonNode> blocksWithOptionalRaises(String pod) throws Exception {
+        return blocksIn(page(pod).replaceAll("(?m)^.*# as now\n( +)# (.*the fix does not need it)", "$1$2"));
+    }
+
+    /** Returns the blocks by the container's name; "" for the whole pod. */
+    private static Map<String, JsonNode> blocksIn(String html) {
         Map<String, JsonNode> blocks = new HashMap<>();
-        find("<h3>(?:Container (\\S+)|The whole pod) .*?<pre class=\"yaml\">(.*?)</pre>", page(pod))
+        find("<h3>(?:Container (\\S+)|The whole pod) .*?<pre class=\"yaml\">(.*?)</pre>", html)
                 .forEach(each -> blocks.put(
                         Objects.toString(each.group(1), ""),
                         YAMLMapper.shared().readTree(each.group(2).replace("&#34;", "\""))));
@@ -113,8 +122,35 @@ class PagesAgreeTest {
         assertTrue(checks.size() > 40, checks.size() + " values");
         for (Map.Entry<String, String> each : recommended.entrySet()) {
             String[] name = each.getKey().split(" ", -1);
-            checks.add(() -> assertEquals(each.getValue(), inBlock(blocks(name[0]), name[1], name[2]), each.getKey()));
+            checks.add(() -> assertEquals(
+                    each.getValue(), inBlock(blocksWithOptionalRaises(name[0]), name[1], name[2]), each.getKey()));
         }
+        assertAll(checks);
+    }
+
+    @Test
+    void aBlockChangesNoMoreOfAResourceThanItsFix() throws Exception {
+        List<Executable> checks = new ArrayList<>();
+        for (String pod : pods()) {
+            PodReport report = PodSearch.explain(Diagnosed.of(demo), pod);
+            Map<String, JsonNode> blocks = blocks(pod);
+            for (PodReport.Recommended advice : report.recommended()) {
+                List<String> fixed = report.problems().stream()
+                        .filter(problem -> advice.container().equals(problem.container()))
+                        .flatMap(problem -> problem.edits().stream())
+                        .map(Edit::field)
+                        .toList();
+                for (AdviceReport.Setting setting : advice.settings()) {
+                    String field = setting.setting();
+                    String resource = field.substring(field.indexOf('.'));
+                    if (!fixed.contains(field) && fixed.stream().anyMatch(each -> each.endsWith(resource))) {
+                        String current = Objects.toString(setting.now(), "");
+                        checks.add(() -> assertEquals(current, inBlock(blocks, advice.container(), field), pod));
+                    }
+                }
+            }
+        }
+        assertTrue(checks.size() > 5, checks.size() + " values");
         assertAll(checks);
     }
 

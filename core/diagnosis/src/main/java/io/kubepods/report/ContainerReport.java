@@ -50,7 +50,8 @@ public record ContainerReport(
      * @param contentionRatio the share of the last minute in which it waited for CPUs that others used
      * @param throttleDelaySeconds the longest delay by a CPU limit in that minute
      * @param contentionDelaySeconds the longest delay by other work on the node in that minute
-     * @param atLimit true if a limit keeps it from catching up with its work, so that its delay is unknown; otherwise null
+     * @param atLimit true if it keeps using all the CPU that a limit allows, so that its delay is unknown; otherwise null
+     * @param overloaded true if it is at its limit, and clients may wait for it; otherwise null
      */
     public record Cpu(
             @Nullable Double cores,
@@ -61,11 +62,16 @@ public record ContainerReport(
             @Nullable Double contentionRatio,
             @Nullable Double throttleDelaySeconds,
             @Nullable Double contentionDelaySeconds,
-            @Nullable Boolean atLimit) {
-        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of(), null, null, null, null);
+            @Nullable Boolean atLimit,
+            @Nullable Boolean overloaded) {
+        public static final Cpu UNKNOWN = new Cpu(null, null, null, null, List.of(), null, null, null, null, null);
 
         public boolean staysAtLimit() {
             return Boolean.TRUE.equals(atLimit);
+        }
+
+        public boolean isOverloaded() {
+            return Boolean.TRUE.equals(overloaded);
         }
 
         /** True if it waits for other work so steadily that its delay is unknown. */

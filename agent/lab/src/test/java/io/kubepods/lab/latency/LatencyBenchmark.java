@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>docs/benchmarks.md has the results for the seed 31. Its 42 runs have bursts, sparse requests and steady load, periods of 20 to 100 ms, and limits
  * of containers and of pods. The figures for the fix are from the seed 21.
  *
- * <p>{@link #overloads} has 20 more runs, of servers with one thread under a limit of 1.
+ * <p>{@link #overloads} has 48 more runs, of servers near the end of their capacity.
  */
 class LatencyBenchmark {
     private static final long SEED = Long.getLong("latency.seed", 1);
@@ -59,7 +59,31 @@ class LatencyBenchmark {
             List.of(100_000L, 100_000L, 100_000L, 100_000L, 50_000L, 100_000L, 100_000L, 100_000L, 20_000L);
 
     private static final List<String> WITH_ONE_THREAD = List.of("node", "go-1", "gunicorn-1", "nginx-1");
-    private static final List<Integer> LOADS_IN_PERCENT = List.of(60, 80, 90, 110, 130);
+    private static final List<String> WITH_MORE_THREADS = List.of("go", "gunicorn", "nginx", "jvm");
+
+    /** The runs of {@link #overloads} with one title: each server gets each shape of load. */
+    private record Group(String title, List<String> servers, long limitMillis, List<String> shapes) {}
+
+    private static final List<Group> GROUPS = List.of(
+            new Group(
+                    "one thread, limit 1",
+                    WITH_ONE_THREAD,
+                    1_000,
+                    List.of("load-60", "load-80", "load-90", "load-110", "load-130")),
+            new Group("one thread, limit 1, batch client", WITH_ONE_THREAD, 1_000, List.of("batch-2")),
+            new Group(
+                    "one thread, limit 1, neighbour",
+                    WITH_ONE_THREAD,
+                    1_000,
+                    List.of("load-60+neighbour", "load-110+neighbour")),
+            new Group(
+                    "more threads, limit 1, neighbour",
+                    WITH_MORE_THREADS,
+                    1_000,
+                    List.of("load-80+neighbour", "load-90+neighbour")),
+            new Group("one thread, limit 2", WITH_ONE_THREAD.subList(0, 2), 2_000, List.of("load-130")),
+            new Group(
+                    "more threads, limit 2", WITH_MORE_THREADS.subList(0, 3), 2_000, List.of("load-160", "load-240")));
 
     @TempDir
     Path directory;
@@ -84,27 +108,37 @@ class LatencyBenchmark {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void overloads() throws Exception {
-        List<Judgement> judged = new ArrayList<>();
-        for (String server : WITH_ONE_THREAD) {
-            for (int load : LOADS_IN_PERCENT) {
-                Run.Setup setup = new Run.Setup(
-                        server, Run.Setup.SHARE_OF_CORE + load, 100 * SEED + judged.size(), CPUS, "both", 100_000);
-                Run run = withLimit(setup, 1_000);
-                Judgement agent = Judgement.of(run, TICK, directory);
-                judged.add(agent);
-                System.out.printf(
-                        Locale.ROOT,
-                        "%-56s median wait %6.3f s, use %5.1f %%, delayed %5.1f %%, agent %5.1f %% %s%n",
-                        run,
-                        run.medianWait(),
-                        100 * run.use(),
-                        100 * run.delayedShare(),
-                        100 * agent.delayedShare(),
-                        agent.hasAlert() ? "alert" : "");
+        long seed = 100 * SEED;
+        for (Group group : GROUPS) {
+            List<Judgement> judged = new ArrayList<>();
+            for (String server : group.servers) {
+                for (String shape : group.shapes) {
+                    Run.Setup setup = new Run.Setup(server, shape, seed++, CPUS, "both", 100_000);
+                    judged.add(judgeOverload(withLimit(setup, group.limitMillis)));
+                }
             }
+            System.out.println(group.title);
+            printAlerts(
+                    "for a median wait from 200 ms", judged, each -> each.run().medianWait() >= HURT);
+            printAlerts(
+                    "for a median wait under 100 ms", judged, each -> each.run().medianWait() < UNHURT);
         }
-        printAlerts("for a median wait from 200 ms", judged, each -> each.run().medianWait() >= HURT);
-        printAlerts("for a median wait under 100 ms", judged, each -> each.run().medianWait() < UNHURT);
+    }
+
+    private Judgement judgeOverload(Run run) throws IOException {
+        Judgement agent = Judgement.of(run, TICK, directory);
+        System.out.printf(
+                Locale.ROOT,
+                "%-64s median wait %6.3f s, use %5.1f %%, delayed %5.1f %%, agent %5.1f %% %s%n",
+                run,
+                run.medianWait(),
+                100 * run.use(),
+                100 * run.delayedShare(),
+                100 * agent.delayedShare(),
+                agent.alerts().values().stream()
+                        .map(each -> (each.alert() + " " + each.cause()).strip())
+                        .collect(Collectors.joining(", ")));
+        return agent;
     }
 
     /** Each shape runs twice. */

@@ -33,10 +33,9 @@ record Run(Setup setup, long quotaMicros, double delay, double delayedShare, Jso
 
     /** @param level the cgroup with the limit: container, pod or both */
     record Setup(String server, String shape, long seed, int cpus, String level, long periodMicros) {
-        static final String SHARE_OF_CORE = "load-";
-
+        /** Returns true if its load is a share of one core, or that of a batch client. Such a run needs no undisturbed one. */
         boolean isShareOfCore() {
-            return shape.startsWith(SHARE_OF_CORE);
+            return shape.matches("(load|batch)-.*");
         }
 
         /** The argument of {@code record}. */
@@ -203,7 +202,7 @@ record Run(Setup setup, long quotaMicros, double delay, double delayedShare, Jso
 
     @Override
     public String toString() {
-        String resources = hasNeighbour()
+        String resources = hasNeighbour() && !setup.isShareOfCore()
                 ? (quotaMicros > 0 ? "limit " + limitMillis() + "m, " : "") + "request " + requestMillis()
                         + "m, neighbour " + neighbourMillis() + " ms"
                         + (servingRequestMillis() > 0 ? " as a server" : "")

@@ -41,7 +41,9 @@ class DelayLiveTest {
         assertEquals("+Inf", value(lab, "overload/delay.json"));
         JsonNode alerts = JsonMapper.shared().readTree(lab.text("alerts.json")).requiredAt("/data/alerts");
         assertEquals(1, alerts.size(), alerts::toString);
-        assertTrue(alerts.at("/0/annotations/description").asString().contains("Add replicas"), alerts::toString);
+        String description = alerts.at("/0/annotations/description").asString();
+        assertTrue(description.contains("is overloaded at a CPU limit of 1."), description);
+        assertTrue(description.matches("(?s).*(add replicas|If replicas can share).*"), description);
     }
 
     private static String value(NodeLab lab, String file) throws IOException {

@@ -14,6 +14,7 @@ import io.kubepods.diagnosis.checks.Restarted;
 import io.kubepods.diagnosis.checks.ends.Ended;
 import io.kubepods.diagnosis.checks.ends.ExitCodes;
 import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.checks.ends.ProbeFailed;
 import io.kubepods.diagnosis.checks.ends.Stopped;
 import io.kubepods.diagnosis.checks.limits.SharedMemoryFull;
 import io.kubepods.diagnosis.checks.storage.StorageFixes;
@@ -241,7 +242,8 @@ final class EndProofs {
                     .suspicion(
                             "The probe has failed often enough for a kill. The Event of the kill may have expired, or the kubelet has dropped it.");
         }
-        return (isTooEarly(end, instance) ? provisional(end) : unproven(end, probe)).evidence(sandbox.quote(now));
+        return (isTooEarly(end, instance) ? provisional(end) : unproven(end, instance, probe))
+                .evidence(sandbox.quote(now));
     }
 
     /** A container whose hook fails at once ends within its grace period. */
@@ -271,8 +273,11 @@ final class EndProofs {
                 .evidence("The kubelet may have stopped it. Ask again in a few seconds.");
     }
 
-    private Problem.Builder unproven(ObservedTermination end, ProbeKill probe) {
-        boolean isSuspected = end.problem().id().equals(ProbeKill.ID);
+    private Problem.Builder unproven(ObservedTermination end, EndedContainer instance, ProbeKill probe) {
+        String id = end.problem().id();
+        boolean isSuspected = id.equals(ProbeKill.ID)
+                || (id.equals(Failed.ID)
+                        && ProbeFailed.mayExplainError(instance, end.problem().before()));
         String doubt = probe.doubt(now);
         if (doubt == null && isSuspected) {
             return end.withoutProbe().toBuilder().evidence("No Event says that the kubelet killed it for a probe.");

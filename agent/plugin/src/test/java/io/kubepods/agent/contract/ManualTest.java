@@ -39,7 +39,7 @@ class ManualTest {
     private static final String FLAG = "(?<![\\w-])(--?[a-zA-Z][\\w.-]*)";
     /** Flags of other programs that the manual names without their command. */
     private static final Pattern FOREIGN_FLAG = Pattern.compile(
-            "--(set|set-string|values|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64|build-arg)");
+            "--(set|set-file|set-string|values|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64|build-arg)");
 
     private static final Map<String, Set<String>> HELP = new ConcurrentHashMap<>();
     private static final JsonNode VALUES = YAMLMapper.shared().readTree(text("deploy/chart/values.yaml"));

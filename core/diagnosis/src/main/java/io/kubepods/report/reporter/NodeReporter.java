@@ -13,6 +13,7 @@ import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.Clients;
 import io.kubepods.measure.Known;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.audit.Audit;
@@ -279,6 +280,8 @@ public final class NodeReporter {
             spans.add(Float.isNaN(share) ? null : Math.round(share * 1_000) / 1e3);
         }
         earlier.addThrottling(spans);
+        boolean isAtLimit = container.cpu().limitDelays().isAtLimit();
+        boolean isOverloaded = isAtLimit && Clients.canOverload(container.pod().fromApi(), container.name());
         return new Cpu(
                 Known.number(container.history().coresNow()),
                 Known.number(container.effectiveCpuLimit()),
@@ -288,7 +291,8 @@ public final class NodeReporter {
                 Known.number(container.contention()),
                 Known.number(Delay.roundUp(container.cpu().delaySeconds())),
                 Known.number(Delay.roundUp(container.cpu().contentionDelay().seconds())),
-                container.cpu().limitDelays().isAtLimit() ? true : null);
+                isAtLimit ? true : null,
+                isOverloaded ? true : null);
     }
 
     private static Memory memory(ContainerState container, EarlierInstances earlier) {

@@ -1,6 +1,7 @@
 package io.kubepods.diagnosis.checks.ends;
 
 import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.EndProblems;
 import io.kubepods.diagnosis.Facts;
 import io.kubepods.diagnosis.Problem;
 import io.kubepods.diagnosis.Trait;
@@ -45,6 +46,9 @@ public final class Failed implements Check {
         Problem.Builder problem = Problem.titled("failed" + ExitEvidence.withCode(container))
                 .severity(SEVERITY)
                 .fix("Read its log.");
+        if (ProbeFailed.mayExplainError(container, EndProblems.before(Objects.requireNonNull(facts.end())))) {
+            problem.suspicion("It was slow, so a probe may have failed. Only the pod's Events can prove that.");
+        }
         ContainerExit exit = container.exit();
         if (exit != null) {
             ExitCodes.explain(

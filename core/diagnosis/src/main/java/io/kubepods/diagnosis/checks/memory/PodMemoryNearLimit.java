@@ -31,12 +31,10 @@ public final class PodMemoryNearLimit implements Check {
         if (limit == null
                 || isContainersProblem
                 || !MemoryNearLimit.isNear(
-                        MemoryNearLimit.share(
-                                pod.workingSetBytes(), pod.activeFileBytes(), pod.reclaimableSlabBytes(), limit),
-                        facts)) {
+                        MemoryNearLimit.share(pod.workingSetBytes(), pod.freeableBytes(), limit), facts)) {
             return Result.FINE;
         }
-        double share = MemoryNearLimit.share(pod.workingSetBytes(), null, null, limit);
+        double share = MemoryNearLimit.share(pod.workingSetBytes(), /* leftOutBytes= */ 0, limit);
         MemoryParts users = new MemoryParts();
         facts.running().forEach(each -> users.add(each.memory().workingSetBytes(), "in container " + each.container()));
         Problem.Builder problem =
