@@ -1,0 +1,41 @@
+package io.kubepods.dashboards;
+
+import static io.kubepods.dashboards.Mapping.ofPattern;
+import static io.kubepods.dashboards.Mapping.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The column "Alert": an alert's name, and its reason if the name says little. Grafana joins the {@link #LABELS} with commas, and a mapping words the
+ * result.
+ *
+ * <pre>
+ * KubepodsOomLoop,oom_killed,container_limit,true   OomLoop: maybe a leak
+ * KubepodsOomLoop,oom_killed,container_limit,       OomLoop: container_limit
+ * KubepodsReclaiming,reclaiming,,                   Reclaiming
+ * </pre>
+ */
+final class AlertColumn {
+    /** The labels that make up the column. Grafana leaves out a label that no alert has, so the patterns cannot count commas. */
+    static final List<Column> LABELS = Stream.of("alertname", "problem", "cause", "leak")
+            .map(Column::hiddenLabel)
+            .toList();
+
+    /** Matches a name that says little, and all labels before the last one that has a value. */
+    private static final String BEFORE_REASON = "^Kubepods(Oom\\w*|PodDown|Problem|AgentImpaired),(?:.*,)?";
+
+    static final Column COLUMN =
+            Column.joined("Alert", 245, LABELS.toArray(Column[]::new)).colored(mappings());
+
+    private AlertColumn() {}
+
+    private static List<Object> mappings() {
+        List<Object> mappings = new ArrayList<>();
+        mappings.add(ofPattern("^Kubepods(\\w+),.*true$", text("$1: maybe a leak")));
+        mappings.add(ofPattern(BEFORE_REASON + "([^,]+),*$", text("$1: $2")));
+        mappings.add(ofPattern("^(?:Kubepods)?([^,]*).*$", text("$1")));
+        return mappings;
+    }
+}
