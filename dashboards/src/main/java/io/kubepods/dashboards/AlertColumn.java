@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * KubepodsOomLoop,oom_killed,container_limit,true   OomLoop: maybe a leak
- * KubepodsOomLoop,oom_killed,container_limit,       OomLoop: container_limit
+ * KubepodsOomLoop,oom_killed,container_limit,       OomLoop: container limit
  * KubepodsReclaiming,reclaiming,,                   Reclaiming
  * </pre>
  */
@@ -34,8 +34,16 @@ final class AlertColumn {
     private static List<Object> mappings() {
         List<Object> mappings = new ArrayList<>();
         mappings.add(ofPattern("^Kubepods(\\w+),.*true$", text("$1: maybe a leak")));
-        mappings.add(ofPattern(BEFORE_REASON + "([^,]+),*$", text("$1: $2")));
+        mappings.add(reason("([^,_]+)_([^,_]+)", "$2 $3"));
+        mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4"));
+        mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4 $5"));
+        mappings.add(reason("([^,]+)", "$2"));
         mappings.add(ofPattern("^(?:Kubepods)?([^,]*).*$", text("$1")));
         return mappings;
+    }
+
+    /** Returns a mapping that shows the name and these words. Grafana applies only one mapping, so each number of underscores needs its own. */
+    private static Object reason(String pattern, String words) {
+        return ofPattern(BEFORE_REASON + pattern + ",*$", text("$1: " + words));
     }
 }
