@@ -1,8 +1,5 @@
 // Measures what the browser has laid out.
 
-/** A window of 900 pixels, without Grafana's two bars and its line of variables. */
-export const FIRST_SCREEN = 900 - 144;
-
 const panels = () => [...document.querySelectorAll('[data-panel]')];
 const nextFrame = () => new Promise(requestAnimationFrame);
 const box = element => element.getBoundingClientRect();
@@ -79,10 +76,12 @@ const fits = (inner, outer) =>
 /** Returns the colour of each tile and bar, by its text. */
 export const colors = () => Object.fromEntries([...document.querySelectorAll('[data-color]')].map(({ dataset }) => [dataset.text, dataset.color]));
 
-/** Returns, by the title of each graph, its share of the panel's width, and the colour of each name in its legend. */
+/** Returns the size of each graph's plot and the content of its legend, by the graph's title. */
 export function graphs() {
   const graph = panel => ({
     width: box(panel.querySelector('.u-over')).width / box(panel).width,
+    heightPixels: box(panel.querySelector('.u-over')).height,
+    lastColumn: [...panel.querySelectorAll('tbody td:last-child')].map(cell => cell.textContent),
     colors: Object.fromEntries([...panel.querySelectorAll('[data-testid=series-icon]')].map(icon => [icon.closest('li, tr').querySelector('button:not(:has([data-testid=series-icon]))').textContent.trim(), colorOf(icon)])),
   });
   return Object.fromEntries(panels().filter(panel => panel.querySelector('.u-over')).map(panel => [panel.dataset.panel, graph(panel)]));
@@ -91,17 +90,18 @@ export function graphs() {
 /** The icon of a dashed line has its colour in a gradient. */
 const colorOf = icon => icon.style.cssText.match(/rgba?\([^)]*\)/)[0];
 
-/** Returns the rows of tables, and the texts of other panels, that are fully visible without scrolling. */
-export function firstScreen() {
+/** Returns the rows of tables, and the texts of other panels, that are fully visible in a window of this height. */
+export function visible(pixels) {
   return panels().flatMap(panel => {
-    const bottom = Math.min(FIRST_SCREEN, box(panel).bottom);
+    const bottom = Math.min(pixels, box(panel).bottom);
     const isVisible = element => box(element).bottom <= bottom;
     const rows = [...panel.querySelectorAll('[role=row]')]
       .map(row => [...row.querySelectorAll('[role=gridcell]')])
       .filter(cells => cells.length > 0 && cells.every(isVisible))
       .map(cells => cells.map(cell => cell.textContent + (isCut(cell) ? '…' : '')).join(' | '));
     const texts = [...panel.querySelectorAll('[data-text]')].filter(isVisible).map(text => text.dataset.text);
-    const legend = [...panel.querySelectorAll('li button, td button')].filter(name => name.textContent && isVisible(name)).map(name => `${panel.dataset.panel}: ${name.textContent.trim()}`);
+    const names = panel.querySelector('.u-over') ? panel.querySelectorAll('li button, td button') : []; // a table's buttons are its pages
+    const legend = [...names].filter(name => name.textContent && isVisible(name)).map(name => `${panel.dataset.panel}: ${name.textContent.trim()}`);
     return [...rows, ...texts, ...legend];
   });
 }
