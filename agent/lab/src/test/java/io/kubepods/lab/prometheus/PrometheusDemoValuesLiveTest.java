@@ -58,6 +58,7 @@ class PrometheusDemoValuesLiveTest {
                             description);
                 }
             }
+            assertEquals("limits.cpu more replicas", rows.get("quotes"));
             assertEquals(
                     "[basket, catalog-db, checkout, indexer, pricing, recommender, suggest, thumbnails]",
                     compared.toString());
@@ -76,10 +77,11 @@ class PrometheusDemoValuesLiveTest {
             String suffix = column.name().equals("Mebibytes") ? "Mi" : "m";
             for (JsonNode row : RecordedWeek.query(
                     prometheus, "query?", cluster.expand(column.expression()).replaceAll("\\$\\w+", ".*"))) {
+                String value = row.at("/value/1").asString();
                 rows.put(
                         row.at("/metric/workload").asString(),
                         row.at("/metric/setting").asString() + " "
-                                + amount(row.at("/value/1").asString() + suffix));
+                                + (value.equals("+Inf") ? "more replicas" : amount(value + suffix)));
             }
         }
         return rows;

@@ -26,8 +26,10 @@ class ProbeFailedTest {
                         + " | probe_failed …Before: throttled in 100 %…Suspicion: It was too slow…Raise its limits.cpu…",
                 "cause=KILLED, exit.code=137, ioWait=0.7, " + PROBE
                         + " | probe_failed …Before: waited 70 % of the time for I/O…Suspicion: It was too slow…disks…",
-                "cause=ERROR, exit.code=1, cpu.contention=0.5, " + PROBE + " | error 80 failed with exit code 1. …Suspicion: It was slow, so a probe may have failed…Read its log.",
-                "cause=KILLED, exit.code=143, cpu.contention=0.5, " + PROBE + " | probe_failed …Raise its requests.cpu…",
+                "cause=ERROR, exit.code=1, cpu.contention=0.5, " + PROBE
+                        + " | error 80 failed with exit code 1. …Suspicion: It was slow, so a probe may have failed…Read its log.",
+                "cause=KILLED, exit.code=143, cpu.contention=0.5, " + PROBE
+                        + " | probe_failed …Raise its requests.cpu…",
                 "cause=KILLED, exit.code=143, cpu.own.share=0.06, " + PROBE
                         + " | probe_failed …Suspicion: The probe failed…",
                 "cause=ERROR, exit.code=1, " + PROBE + " | error 80 failed with exit code 1. Read its log…",
