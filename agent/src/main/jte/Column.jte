@@ -1,5 +1,5 @@
 @param String title
-@param io.kubepods.report.ContainerOrder order
+@param io.kubepods.diagnosis.report.ContainerOrder order
 @param NodeQuery query
 @if(query == null)
   <th scope="col">${title}</th>

@@ -1,4 +1,4 @@
-@import io.kubepods.report.ContainerOrder
+@import io.kubepods.diagnosis.report.ContainerOrder
 @param NodePage page
 !{var query = page.query();}
 !{var selected = query.select(page.node().containers());}

@@ -1,4 +1,4 @@
-@param io.kubepods.diagnosis.Problem problem
+@param io.kubepods.diagnosis.problems.Problem problem
 @param java.time.Instant now
 @param PodLinks links
 <section class="verdict ${Html.level(problem)}">

@@ -1,7 +1,7 @@
-@import io.kubepods.diagnosis.HumanUnits
-@import io.kubepods.diagnosis.ProblemLine
+@import io.kubepods.diagnosis.problems.HumanUnits
+@import io.kubepods.diagnosis.problems.ProblemLine
 @import java.util.Objects
-@param io.kubepods.report.ContainerReport row
+@param io.kubepods.diagnosis.report.ContainerReport row
 @param ContainerTable table
 !{var spark = Sparkline.of(row.cpu().throttledSpans());}
 !{var bar = MemoryBar.of(row.memory());}

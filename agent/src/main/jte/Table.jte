@@ -1,4 +1,4 @@
-@import io.kubepods.report.ContainerOrder
+@import io.kubepods.diagnosis.report.ContainerOrder
 @param ContainerTable table
 !{var query = table.query();}
 <div class="wide"><table>

@@ -15,7 +15,7 @@ import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.wiring.Diagnostics;
+import io.kubepods.diagnosis.wiring.Diagnostics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.kubepods.sampler;
 
-import io.kubepods.ends.oom.OomNode;
+import io.kubepods.oom.OomNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,7 +1,7 @@
 package io.kubepods.plugin;
 
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Gate;
 import io.kubepods.plugin.answers.Incidents;

@@ -6,7 +6,7 @@ import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.linux.kernel.TerminalSize;
 import io.kubepods.measure.node.NodeModel;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package io.kubepods.agent.cli;
 
 import io.kubepods.agent.view.TopText;
 import io.kubepods.linux.kernel.TerminalSize;
-import io.kubepods.report.NodeReport;
+import io.kubepods.diagnosis.report.NodeReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;

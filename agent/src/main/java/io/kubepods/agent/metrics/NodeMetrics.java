@@ -4,7 +4,7 @@ import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.metrics.exposition.Scrape;
 import io.kubepods.measure.readers.Extra;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.wiring.Diagnostics;
+import io.kubepods.diagnosis.wiring.Diagnostics;
 import java.util.Set;
 
 /** The metrics of one sample of the node: first the kernel's numbers, and then the verdicts. */

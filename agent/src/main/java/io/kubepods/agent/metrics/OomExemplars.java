@@ -1,8 +1,8 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.ends.oom.OomIncident;
-import io.kubepods.ends.oom.ScrapedOoms;
-import io.kubepods.ends.oom.log.OomKill;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.ScrapedOoms;
+import io.kubepods.oom.log.OomKill;
 import io.prometheus.metrics.model.snapshots.Exemplar;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.agent.server.http.Response;
-import io.kubepods.report.AdviceReport;
+import io.kubepods.diagnosis.report.AdviceReport;
 import java.time.Instant;
 
 /**

@@ -2,7 +2,7 @@ package io.kubepods.agent.view;
 
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.EnforcedFile;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.PodReport;
 
 /** Describes the comparison of a file with the spec. */
 final class AuditSentences {

@@ -1,12 +1,12 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.termination.TerminationCause;
 import io.kubepods.measure.history.Series;
 import io.kubepods.measure.history.Timeline;
 import io.kubepods.model.kubelet.QuantityText;
-import io.kubepods.report.PodReport;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.TerminationReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.agent.server.http.Response;
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.FairShare;
-import io.kubepods.report.AlertReport;
-import io.kubepods.report.ContainerOrder;
-import io.kubepods.report.ContainerReport;
-import io.kubepods.report.NodeReport;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.diagnosis.report.AlertReport;
+import io.kubepods.diagnosis.report.ContainerOrder;
+import io.kubepods.diagnosis.report.ContainerReport;
+import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.diagnosis.report.TerminationReport;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

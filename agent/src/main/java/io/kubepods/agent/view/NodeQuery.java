@@ -1,8 +1,8 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.agent.server.http.Request;
-import io.kubepods.report.ContainerOrder;
-import io.kubepods.report.ContainerReport;
+import io.kubepods.diagnosis.report.ContainerOrder;
+import io.kubepods.diagnosis.report.ContainerReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.report.NodeReport;
-import io.kubepods.report.PodName;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.diagnosis.report.PodName;
+import io.kubepods.diagnosis.report.TerminationReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;

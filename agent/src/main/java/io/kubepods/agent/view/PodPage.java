@@ -1,13 +1,13 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.agent.server.http.Response;
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.report.AlertReport;
-import io.kubepods.report.ContainerReport;
-import io.kubepods.report.NodeReport;
-import io.kubepods.report.PodReport;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.diagnosis.problems.Diagnosis;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.report.AlertReport;
+import io.kubepods.diagnosis.report.ContainerReport;
+import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.TerminationReport;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

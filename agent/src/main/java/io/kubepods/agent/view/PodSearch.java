@@ -1,16 +1,16 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.ends.termination.Termination;
-import io.kubepods.ends.termination.Terminations;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.Terminations;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.readers.Extra;
-import io.kubepods.report.PodReport;
-import io.kubepods.report.reporter.PodReporter;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.reporter.PodReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.wiring.Diagnostics;
-import io.kubepods.wiring.Reports;
+import io.kubepods.diagnosis.wiring.Diagnostics;
+import io.kubepods.diagnosis.wiring.Reports;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.kubepods.agent.view;
 
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.model.kubelet.Resize;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.PodReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

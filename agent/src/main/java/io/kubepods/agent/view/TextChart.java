@@ -1,7 +1,7 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.measure.history.Series;
 import io.kubepods.measure.history.Timeline;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.TestPod;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

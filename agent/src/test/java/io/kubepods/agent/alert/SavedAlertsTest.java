@@ -8,7 +8,7 @@ import io.kubepods.agent.state.StateFile;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.TestPod;
-import io.kubepods.alert.SavedAlert;
+import io.kubepods.diagnosis.alert.SavedAlert;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -113,7 +113,7 @@ class ThresholdsTest extends AlertScenario {
 
     @Test
     void anInvalidThresholdIsLoggedOnceAndHasASeries() throws IOException {
-        try (CapturedLog log = new CapturedLog("io.kubepods.wiring")) {
+        try (CapturedLog log = new CapturedLog("io.kubepods.diagnosis.wiring")) {
             node.run("shop", "web-0").annotate(MEMORY, "high");
             node.run("shop", "web-1").annotate(MEMORY, "high");
             node.pass(3 * 60);
@@ -135,7 +135,7 @@ class ThresholdsTest extends AlertScenario {
     @ParameterizedTest
     @CsvSource({"throtled, 1", "KubepodsNodeOom, 1", "oom, 0", "unschedulable, 0", "not_started, 0"})
     void aNameThatAcceptsNothingIsLoggedOnceAndHasASeries(String name, int count) throws IOException {
-        try (CapturedLog log = new CapturedLog("io.kubepods.wiring")) {
+        try (CapturedLog log = new CapturedLog("io.kubepods.diagnosis.wiring")) {
             node.run("shop", "web-0").accept("throttled, " + name);
             node.pass(2 * 60);
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
 import io.kubepods.agent.support.PlacesOfValue;
 import io.kubepods.agent.support.TestPod;
-import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.problems.Edit;
 import io.kubepods.model.kubelet.QuantityText;
 import java.io.IOException;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.StartedDemo;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
-import io.kubepods.report.reporter.IncidentReporter;
+import io.kubepods.diagnosis.report.reporter.IncidentReporter;
 import io.kubepods.sampler.NodeSampler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.kubepods.agent.contract;
 
 import io.kubepods.agent.view.ReportJson;
-import io.kubepods.diagnosis.Edit;
-import io.kubepods.diagnosis.Raise;
-import io.kubepods.diagnosis.Step;
+import io.kubepods.diagnosis.problems.Edit;
+import io.kubepods.diagnosis.problems.Raise;
+import io.kubepods.diagnosis.problems.Step;
 import io.kubepods.model.Code;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;

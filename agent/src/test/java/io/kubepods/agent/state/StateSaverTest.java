@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.PodsFileScenario;
-import io.kubepods.wiring.SavedDiagnosis;
+import io.kubepods.diagnosis.wiring.SavedDiagnosis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

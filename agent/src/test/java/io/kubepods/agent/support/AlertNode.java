@@ -13,7 +13,7 @@ import io.kubepods.agent.view.PodSearch;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.QuantityText;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.PodReport;
 import io.kubepods.sampler.NodeSampler;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.kubepods.agent.support;
 
 import io.kubepods.agent.support.Exposition.Sample;
-import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.problems.Edit;
 import io.kubepods.model.kubelet.QuantityText;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.PodReport;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

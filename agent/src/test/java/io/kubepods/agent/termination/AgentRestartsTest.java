@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A new agent judges a termination like the previous one. */
-class AgentRestartsTest extends EndsNode {
+class AgentRestartsTest extends TerminationsNode {
     private static final String RESTARTS_FOR_MEMORY =
             "resizePolicy: [{resourceName: memory, restartPolicy: RestartContainer}]";
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pods that Kubernetes stops as a whole. Paths are below pkg/ of Kubernetes; the statuses are the same in 1.30 and 1.37. */
-class DisruptionsTest extends EndsNode {
+class DisruptionsTest extends TerminationsNode {
     /** As TerminatePod of kubelet/status/status_manager.go writes it for a container that is already removed. */
     private static final String LOST = mains(
             "{name: main, state: {terminated: {exitCode: 137, reason: ContainerStatusUnknown, finishedAt: null}}}");

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.PlainNode;
 import io.kubepods.SimulatedNode;
-import io.kubepods.ends.oom.OomIncident;
+import io.kubepods.oom.OomIncident;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** OOM kills from before the agent's first start, of which the status says only Error. */
 @Tag("long")
-class EarlierOomKillsTest extends EndsNode {
+class EarlierOomKillsTest extends TerminationsNode {
     private void countKill(String limitOf) {
         node.count(limitOf, PlainNode.Event.OOM, 1);
         node.count(containerPath(1, 1), PlainNode.Event.OOM_KILL, 2);

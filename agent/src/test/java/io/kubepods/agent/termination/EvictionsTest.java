@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pods that the kubelet evicts, and who is blamed for it. */
-class EvictionsTest extends EndsNode {
+class EvictionsTest extends TerminationsNode {
     @Test
     void anEvictionHasTheValuesFromBeforeTheGracePeriod() {
         node.remove(containerPath(1, 1));

@@ -10,9 +10,9 @@ import io.kubepods.PlainNode;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.agent.view.ProblemText;
-import io.kubepods.diagnosis.EndProblems;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.ends.termination.Termination;
+import io.kubepods.diagnosis.problems.TerminationProblems;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.termination.Termination;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Containers that end by themselves or by a signal. */
-class ExitsTest extends EndsNode {
+class ExitsTest extends TerminationsNode {
     @ParameterizedTest
     @CsvSource({
         "Always, 137, Error,                  killed,  The kernel counted no OOM kill. Suspicion: A process sent",
@@ -136,7 +136,7 @@ class ExitsTest extends EndsNode {
         restartAgent();
         assertEquals(
                 before,
-                EndProblems.problem(log().all().getFirst()).before().stream()
+                TerminationProblems.problem(log().all().getFirst()).before().stream()
                         .map(Problem::title)
                         .collect(Collectors.joining()));
     }
@@ -164,12 +164,12 @@ class ExitsTest extends EndsNode {
 
     @ParameterizedTest
     @CsvSource({"Always, DOWN", "OnFailure, OVER"})
-    void onlyWorkThatCanCompleteMakesUpForAnEarlierEnd(String policy, EndProblems.Since since) {
+    void onlyWorkThatCanCompleteMakesUpForAnEarlierEnd(String policy, TerminationProblems.Since since) {
         String spec = "restartPolicy: " + policy;
         end("", spec, exit(1, 1, "Error"));
         assertEquals(
                 since,
-                EndProblems.since(
+                TerminationProblems.since(
                         last(),
                         pod(1, DELETED, spec, "phase: Succeeded, " + exit(2, 0, "Completed")),
                         false,

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.view.PodSearch;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.ends.termination.Termination;
-import io.kubepods.ends.termination.TerminationLog;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Containers of deleted pods. killContainer of pkg/kubelet/kuberuntime/kuberuntime_container.go is the same in 1.30 and 1.37. */
-class GracePeriodTest extends EndsNode {
+class GracePeriodTest extends TerminationsNode {
     private static final String WITH_SIDECAR = ALWAYS + ", initContainers: [{name: proxy, restartPolicy: Always}]";
 
     private String deleted(int grace) {

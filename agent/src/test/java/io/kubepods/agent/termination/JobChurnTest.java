@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.LiveHeap;
-import io.kubepods.ends.termination.TerminationLog;
+import io.kubepods.termination.TerminationLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.IntStream;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of pods that come and go. */
-class JobChurnTest extends EndsNode {
+class JobChurnTest extends TerminationsNode {
     /** Every second Job fails, and all stay in the API. */
     @Test
     @Tag("stress")

@@ -7,7 +7,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.SimulatedNode;
-import io.kubepods.diagnosis.EndProblems;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ends that look like a failed probe, but were caused on the node. The exam has the mark of systemd-oomd, which needs a real cgroup. */
-class KillersTest extends EndsNode {
+class KillersTest extends TerminationsNode {
     private static final String SPEC = ALWAYS + ", containers: [{name: main, livenessProbe: {}}]";
     private static final String TALOS =
             "[talos] Sending SIGKILL to cgroup {\"component\": \"controller-runtime\", \"controller\": \"runtime.OOMController\","
@@ -41,7 +41,7 @@ class KillersTest extends EndsNode {
     }
 
     private String verdict() {
-        return causes() + " " + EndProblems.problem(last()).id();
+        return causes() + " " + TerminationProblems.problem(last()).id();
     }
 
     @ParameterizedTest

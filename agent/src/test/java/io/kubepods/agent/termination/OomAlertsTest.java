@@ -18,7 +18,7 @@ import io.kubepods.agent.metrics.exposition.MetricGroup;
 import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.ServedCounters;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.report.reporter.IncidentReporter;
+import io.kubepods.diagnosis.report.reporter.IncidentReporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** OOM kills that the agent does not see as they happen, and their alerts. Pod 2 is the one that is killed. */
 @Tag("long")
-class OomAlertsTest extends EndsNode {
+class OomAlertsTest extends TerminationsNode {
     private static final String LIMITED = "containers: [{name: main, resources: {limits: {memory: 1Gi}}}]";
     private static final String JOB = "restartPolicy: Never, " + LIMITED;
     private static final String AT_ITS_LIMIT = "oom shop/p2/main oom_killed container_limit 1Gi";

@@ -10,7 +10,7 @@ import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
 import io.kubepods.agent.view.PodSearch;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.kubelet.Pod;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ends that become notes. */
 @Tag("long")
-class OverOrAcceptedTest extends EndsNode {
+class OverOrAcceptedTest extends TerminationsNode {
     private static final String LIMITED = "containers: [{name: main, resources: {limits: {memory: %s}}}]";
     private static final String NOT_READY = "conditions: [{type: Ready, status: 'False', lastTransitionTime: NOW}], ";
 

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The series that tell who owns a pod. */
-class OwnerSeriesTest extends EndsNode {
+class OwnerSeriesTest extends TerminationsNode {
     @Test
     void aPodWithoutACgroupKeepsItsWorkload() throws IOException {
         NodeMetrics metrics = new NodeMetrics(Diagnosed.of(sampler));

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which probes can have ended a container, by doProbe of pkg/kubelet/prober/worker.go, 1.30 to 1.37. */
-class ProbeSuspectsTest extends EndsNode {
+class ProbeSuspectsTest extends TerminationsNode {
     private static final String BOTH = "livenessProbe: {}, startupProbe: {periodSeconds: 5, failureThreshold: 3}";
 
     private String suspects() {

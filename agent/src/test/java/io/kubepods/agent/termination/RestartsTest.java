@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Why the kubelet restarts a container, and whether that is trouble. Paths are below pkg/ of Kubernetes 1.37. */
-class RestartsTest extends EndsNode {
+class RestartsTest extends TerminationsNode {
     private static final String RESTART_ALL_ON_88 =
             "restartPolicy: Never, restartPolicyRules: [{action: RestartAllContainers, exitCodes: {operator: In, values: [88]}}]";
     private static final String RESET = "lastState: {terminated: {exitCode: 137, reason: RestartingAllContainers}}";

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TerminationCountsTest extends EndsNode {
+class TerminationCountsTest extends TerminationsNode {
     @Test
     void theSeriesOfARemovedPodEndsAfterAnHour() {
         run(2);

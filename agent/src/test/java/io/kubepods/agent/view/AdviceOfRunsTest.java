@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
-import io.kubepods.ends.termination.Terminations;
+import io.kubepods.termination.Terminations;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package io.kubepods.agent.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Diagnosis;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.measure.history.Series;
 import io.kubepods.measure.history.Timeline;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.TestPod;
-import io.kubepods.report.ContainerReport;
+import io.kubepods.diagnosis.report.ContainerReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

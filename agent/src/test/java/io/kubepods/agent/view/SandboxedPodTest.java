@@ -10,7 +10,7 @@ import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.ServedCounters;
-import io.kubepods.report.ContainerReport;
+import io.kubepods.diagnosis.report.ContainerReport;
 import io.kubepods.sampler.NodeSampler;
 import java.util.List;
 import java.util.Map;

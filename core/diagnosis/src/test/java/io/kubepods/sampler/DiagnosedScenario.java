@@ -1,7 +1,7 @@
 package io.kubepods.sampler;
 
 import io.kubepods.Diagnosed;
-import io.kubepods.wiring.Diagnostics;
+import io.kubepods.diagnosis.wiring.Diagnostics;
 import java.util.List;
 import java.util.Objects;
 

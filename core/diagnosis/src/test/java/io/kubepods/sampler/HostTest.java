@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
-import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.diagnosis.problems.ProblemLine;
 import io.kubepods.linux.cgroup.CgroupFile;
 import java.io.IOException;
 import java.nio.file.Files;

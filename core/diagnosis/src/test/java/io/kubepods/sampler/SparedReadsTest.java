@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.kubepods.ends.oom.OomCause;
-import io.kubepods.ends.oom.OomNode;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomNode;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.IoStat;
 import io.kubepods.linux.cgroup.Value;

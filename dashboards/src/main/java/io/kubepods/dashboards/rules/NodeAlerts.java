@@ -5,7 +5,7 @@ import static io.kubepods.dashboards.rules.Queries.is;
 import static io.kubepods.dashboards.rules.Queries.series;
 import static io.kubepods.dashboards.rules.Queries.throughGaps;
 
-import io.kubepods.diagnosis.Alert;
+import io.kubepods.diagnosis.problems.Alert;
 import java.util.stream.Stream;
 
 /** The alerts about nodes and agents. */

@@ -13,7 +13,7 @@ import io.kubepods.agent.support.RunningJar;
 import io.kubepods.agent.view.FirstRows;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.plugin.SimulatedCluster;
-import io.kubepods.report.NodeReport;
+import io.kubepods.diagnosis.report.NodeReport;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;

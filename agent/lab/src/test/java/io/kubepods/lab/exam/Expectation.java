@@ -1,7 +1,7 @@
 package io.kubepods.lab.exam;
 
 import io.kubepods.agent.view.ReportJson;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.kubepods.lab.latency;
 import static io.kubepods.lab.latency.LatencyBenchmark.share;
 
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.kubepods.alert.AlertLabels;
+import io.kubepods.diagnosis.alert.AlertLabels;
 import io.kubepods.lab.latency.ModelServer.Case;
 import java.io.IOException;
 import java.nio.file.Path;

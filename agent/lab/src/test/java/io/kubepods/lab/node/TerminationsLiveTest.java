@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.agent.view.ReportJson;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.report.NodeReport;
-import io.kubepods.report.PodReport;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.TerminationReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

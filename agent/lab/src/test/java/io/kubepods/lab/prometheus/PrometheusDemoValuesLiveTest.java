@@ -11,7 +11,7 @@ import io.kubepods.agent.support.RunningJar;
 import io.kubepods.agent.view.ReportJson;
 import io.kubepods.dashboards.Dashboard;
 import io.kubepods.dashboards.Query;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.PodReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

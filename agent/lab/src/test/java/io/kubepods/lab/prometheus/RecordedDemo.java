@@ -15,7 +15,7 @@ import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.Fixtures;
 import io.kubepods.agent.support.Rules;
 import io.kubepods.agent.support.ServedCounters;
-import io.kubepods.report.AdviceReport;
+import io.kubepods.diagnosis.report.AdviceReport;
 import io.kubepods.sampler.Status;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.kubepods.lab.replay;
 
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.lab.exam.Expectation;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
@@ -12,8 +12,8 @@ import io.kubepods.plugin.answers.TopReport;
 import io.kubepods.plugin.check.PluginCatalogue;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Target;
-import io.kubepods.report.ContainerReport;
-import io.kubepods.tracking.OngoingProblem;
+import io.kubepods.diagnosis.report.ContainerReport;
+import io.kubepods.diagnosis.tracking.OngoingProblem;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

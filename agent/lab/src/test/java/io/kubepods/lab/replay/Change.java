@@ -1,6 +1,6 @@
 package io.kubepods.lab.replay;
 
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.plugin.objects.Api;
 import tools.jackson.databind.JsonNode;
 

@@ -1,6 +1,6 @@
 package io.kubepods.lab.replay;
 
-import static io.kubepods.report.ContainerOrder.TROUBLE;
+import static io.kubepods.diagnosis.report.ContainerOrder.TROUBLE;
 
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Incidents;

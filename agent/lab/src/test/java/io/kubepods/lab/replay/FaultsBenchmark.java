@@ -3,8 +3,8 @@ package io.kubepods.lab.replay;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.Repository;
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.plugin.answers.Overview;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.objects.Api;

@@ -1,7 +1,7 @@
 package io.kubepods.lab.replay;
 
 import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.lab.exam.Expectation;
 import io.kubepods.lab.exam.Grade;
 import io.kubepods.lab.exam.Trouble;
@@ -10,7 +10,7 @@ import io.kubepods.plugin.answers.Gate;
 import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.print.PluginTexts;
-import io.kubepods.tracking.OngoingProblem;
+import io.kubepods.diagnosis.tracking.OngoingProblem;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

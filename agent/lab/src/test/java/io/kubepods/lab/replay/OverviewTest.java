@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.GoldenFile;
 import io.kubepods.InMemory;
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.lab.Lab;
 import io.kubepods.lab.exam.Trouble;
 import io.kubepods.plugin.answers.Overview;

@@ -1,11 +1,11 @@
 package io.kubepods.lab.replay;
 
-import io.kubepods.ends.termination.EndedContainer;
-import io.kubepods.ends.termination.Termination;
-import io.kubepods.ends.termination.TerminationCause;
-import io.kubepods.ends.termination.TerminationCount;
-import io.kubepods.ends.termination.TerminationLog;
-import io.kubepods.ends.termination.Terminations;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.termination.TerminationCount;
+import io.kubepods.termination.TerminationLog;
+import io.kubepods.termination.Terminations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class Records {
         List<String> faults = new ArrayList<>();
         for (Termination end : log.all()) {
             boolean hasEnded =
-                    end.disruption() != null || end.containers().stream().anyMatch(EndedContainer::ended);
+                    end.disruption() != null || end.containers().stream().anyMatch(TerminatedContainer::ended);
             if (end.namespace().equals(namespace) && hasEnded && current.put(key(end), end) != null) {
                 faults.add("records a termination twice: " + text(end));
             }

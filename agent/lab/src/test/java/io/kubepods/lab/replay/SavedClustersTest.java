@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kubepods.Repository;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.TopReport;
 import io.kubepods.plugin.check.PluginCatalogue;

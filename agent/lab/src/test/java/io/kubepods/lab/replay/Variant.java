@@ -20,7 +20,7 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.fetch.AgentFinder;
 import io.kubepods.plugin.fetch.Agents;
 import io.kubepods.plugin.fetch.Collector;
-import io.kubepods.tracking.OngoingProblem;
+import io.kubepods.diagnosis.tracking.OngoingProblem;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;

@@ -4,9 +4,9 @@ import static io.kubepods.model.kubelet.Quantities.ABSENT;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
 import io.kubepods.model.kubelet.Resource;
-import io.kubepods.needs.Basis;
-import io.kubepods.report.AdviceReport;
-import io.kubepods.sizing.ResourceSetting;
+import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.report.AdviceReport;
+import io.kubepods.diagnosis.sizing.ResourceSetting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -1,14 +1,14 @@
 package io.kubepods.plugin.answers;
 
-import io.kubepods.diagnosis.Catalogue;
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.Catalogue;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.plugin.answers.Symptoms.Symptom;
 import io.kubepods.plugin.check.service.Backend;
 import io.kubepods.plugin.check.service.Services;
-import io.kubepods.tracking.OngoingProblem;
+import io.kubepods.diagnosis.tracking.OngoingProblem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

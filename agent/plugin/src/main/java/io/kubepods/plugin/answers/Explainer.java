@@ -3,8 +3,8 @@ package io.kubepods.plugin.answers;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.problems.Diagnosis;
+import io.kubepods.diagnosis.problems.HumanUnits;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.answers.Incidents.Incident;
 import io.kubepods.plugin.fetch.Coverage;

@@ -1,17 +1,17 @@
 package io.kubepods.plugin.answers;
 
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.Diagnosis;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.answers.Incidents.Incident;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Target;
-import io.kubepods.report.AlertReport;
-import io.kubepods.report.PodName;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.AlertReport;
+import io.kubepods.diagnosis.report.PodName;
+import io.kubepods.diagnosis.report.PodReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.kubepods.plugin.answers;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
-import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.problems.HumanUnits.count;
 import static io.kubepods.plugin.objects.ApiPod.lastRun;
 
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.kubelet.Unready;
 import io.kubepods.plugin.check.WorkloadProblems;
 import io.kubepods.plugin.check.probe.Probe;

@@ -1,23 +1,23 @@
 package io.kubepods.plugin.answers;
 
 import io.kubepods.agent.view.ReportedProblems;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.ProblemLine;
-import io.kubepods.ends.oom.OomCause;
-import io.kubepods.ends.termination.EndedContainer;
-import io.kubepods.ends.termination.Termination;
-import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.ProblemLine;
+import io.kubepods.oom.OomCause;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
 import io.kubepods.model.Code;
-import io.kubepods.plugin.check.JudgedEnd;
+import io.kubepods.plugin.check.JudgedTermination;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.judge.Judge;
 import io.kubepods.plugin.judge.PodInputs;
 import io.kubepods.plugin.judge.Verdict;
 import io.kubepods.plugin.judge.Verdicts;
-import io.kubepods.report.IncidentReport;
-import io.kubepods.report.PodName;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.diagnosis.report.IncidentReport;
+import io.kubepods.diagnosis.report.PodName;
+import io.kubepods.diagnosis.report.TerminationReport;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -49,14 +49,14 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
                     node,
                     end.namespace(),
                     end.pod(),
-                    end.containers().stream().map(EndedContainer::container).toList(),
+                    end.containers().stream().map(TerminatedContainer::container).toList(),
                     end.cause(),
                     end.oomCause(),
                     end.sentence() + (end.suspicion() == null ? "" : " Suspicion: " + end.suspicion()),
                     List.of(problem));
         }
 
-        private static Incident of(PodInputs pod, JudgedEnd judged) {
+        private static Incident of(PodInputs pod, JudgedTermination judged) {
             Termination end = judged.facts();
             Problem problem = judged.problem();
             TerminationReport.Entry record = judged.record();
@@ -68,7 +68,7 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
                     pod.node(),
                     pod.name().namespace(),
                     pod.name().name(),
-                    end.containers().stream().map(EndedContainer::container).toList(),
+                    end.containers().stream().map(TerminatedContainer::container).toList(),
                     Code.of(end.cause()),
                     null,
                     ProblemLine.withoutFix(problem),

@@ -1,13 +1,13 @@
 package io.kubepods.plugin.answers;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
-import io.kubepods.ends.termination.TerminationCause;
+import io.kubepods.termination.TerminationCause;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Described;
-import io.kubepods.report.ContainerOrder;
-import io.kubepods.report.ContainerReport;
-import io.kubepods.report.NodeReport;
+import io.kubepods.diagnosis.report.ContainerOrder;
+import io.kubepods.diagnosis.report.ContainerReport;
+import io.kubepods.diagnosis.report.NodeReport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.kubepods.plugin.answers;
 
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.plugin.check.PluginCatalogue;
 import io.kubepods.plugin.check.service.Backend;
 import io.kubepods.plugin.fetch.Snapshot;

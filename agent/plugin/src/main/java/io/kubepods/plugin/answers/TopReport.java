@@ -1,9 +1,9 @@
 package io.kubepods.plugin.answers;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.plugin.check.PluginCatalogue;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
@@ -11,9 +11,9 @@ import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.judge.Judge;
 import io.kubepods.plugin.judge.Verdict;
 import io.kubepods.plugin.judge.Verdicts;
-import io.kubepods.report.ContainerOrder;
-import io.kubepods.report.ContainerReport;
-import io.kubepods.report.NodeReport;
+import io.kubepods.diagnosis.report.ContainerOrder;
+import io.kubepods.diagnosis.report.ContainerReport;
+import io.kubepods.diagnosis.report.NodeReport;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

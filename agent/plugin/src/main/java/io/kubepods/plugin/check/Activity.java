@@ -1,6 +1,6 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.check.probe.ProbeFix;
 import io.kubepods.plugin.check.probe.SidecarProbes;
 import io.kubepods.plugin.objects.ApiPod;

@@ -1,7 +1,7 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
 import java.util.List;
 
 /** A step after the checks. It corrects the problems of a pod that has not ended, or adds to them. */

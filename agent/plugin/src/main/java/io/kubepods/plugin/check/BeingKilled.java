@@ -2,7 +2,7 @@ package io.kubepods.plugin.check;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.check.probe.ProbeKill;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;

@@ -1,13 +1,13 @@
 package io.kubepods.plugin.check;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
-import static io.kubepods.diagnosis.HumanUnits.ago;
+import static io.kubepods.diagnosis.problems.HumanUnits.ago;
 
-import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
-import io.kubepods.diagnosis.checks.ends.Ended;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
+import io.kubepods.diagnosis.problems.checks.termination.Terminated;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
@@ -33,7 +33,7 @@ final class Completed implements PodCheck {
                 || problems.stream().anyMatch(each -> PluginCatalogue.has(each, Trait.KILLED_BY_KUBELET));
         boolean isExplained = !problems.isEmpty()
                 || pod.known().stream()
-                        .anyMatch(each -> each.time() != null && !each.id().equals(Ended.ID));
+                        .anyMatch(each -> each.time() != null && !each.id().equals(Terminated.ID));
         return switch (api.isDeleted() ? "" : text(api.status(), "phase")) {
             case "Succeeded" -> wasStopped ? Stream.empty() : Stream.of(completed(api));
             case "Failed" -> isExplained ? Stream.empty() : Stream.of(failed(api));
@@ -55,7 +55,7 @@ final class Completed implements PodCheck {
     /** For a pod whose status has no end that would explain it. */
     private static Problem failed(ApiPod pod) {
         Problem.Builder problem = Problem.titled("failed, but the pod's status does not say how")
-                .id(Ended.ID)
+                .id(Terminated.ID)
                 .severity(30)
                 .evidence(Api.says(text(pod.status(), "message")));
         pod.statuses().stream()

@@ -1,7 +1,7 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Controller;
 import java.util.List;

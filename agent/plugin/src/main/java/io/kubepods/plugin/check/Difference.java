@@ -1,9 +1,9 @@
 package io.kubepods.plugin.check;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
-import io.kubepods.diagnosis.checks.host.CpuStolen;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
+import io.kubepods.diagnosis.problems.checks.host.CpuStolen;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.QuantityText;
 import java.util.ArrayList;

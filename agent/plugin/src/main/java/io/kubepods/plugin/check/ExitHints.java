@@ -4,9 +4,9 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.texts;
 
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.ends.Stopped;
-import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.checks.termination.Stopped;
+import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.plugin.objects.Api;
@@ -45,7 +45,7 @@ final class ExitHints {
 
     /** Returns the verdict if the node has booted at the end of this instance. */
     static Optional<Problem.Builder> nodeRestart(
-            EndedContainer instance, Instant endedAt, Described node, Events ofPod, Instant now) {
+            TerminatedContainer instance, Instant endedAt, Described node, Events ofPod, Instant now) {
         ContainerExit exit = instance.exit();
         Instant startedAt = instance.startedAt();
         // A program can also exit with 255 by itself, just after the boot.

@@ -1,9 +1,9 @@
 package io.kubepods.plugin.check;
 
 import io.kubepods.agent.view.NearestNames;
-import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.Workload;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.kubepods.plugin.check;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.objects.ApiPod;
 import java.time.Duration;
 import java.time.Instant;

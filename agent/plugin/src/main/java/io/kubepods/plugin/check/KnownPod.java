@@ -1,7 +1,7 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.plugin.check.probe.ProbeFix;
 import io.kubepods.plugin.check.probe.ProbeKill;
 import io.kubepods.plugin.objects.ApiPod;

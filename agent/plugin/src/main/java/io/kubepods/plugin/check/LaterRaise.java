@@ -2,14 +2,14 @@ package io.kubepods.plugin.check;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.ends.OomKilled;
-import io.kubepods.ends.oom.OomCause;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.checks.termination.OomKilled;
+import io.kubepods.oom.OomCause;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.PodReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

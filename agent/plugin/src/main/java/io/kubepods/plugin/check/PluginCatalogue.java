@@ -1,8 +1,8 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.plugin.check.probe.SidecarProbes;
 import io.kubepods.plugin.check.service.ServiceProblems;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class PluginCatalogue {
     /** The kinds of problems that only the plugin finds. */
     public static final List<Kind> KINDS = Stream.of(
                     CHECKS.stream().flatMap(check -> check.kinds().stream()),
-                    Stream.of(EndProofs.HOOK_FAILED),
+                    Stream.of(TerminationProofs.HOOK_FAILED),
                     WorkloadProblems.KINDS.stream(),
                     Stream.of(ServiceProblems.SERVICE_MISMATCH),
                     AMENDMENTS.stream().flatMap(step -> step.kinds().stream()))

@@ -1,7 +1,7 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
 import java.util.List;
 import java.util.stream.Stream;
 

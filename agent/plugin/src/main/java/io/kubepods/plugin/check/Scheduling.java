@@ -3,10 +3,10 @@ package io.kubepods.plugin.check;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.plugin.check.scheduling.NodeFit;

@@ -1,9 +1,9 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.Facts;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.Diagnosis;
+import io.kubepods.diagnosis.problems.Facts;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,16 +2,16 @@ package io.kubepods.plugin.check;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.NotReady;
-import io.kubepods.ends.termination.EndedContainer;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.checks.NotReady;
+import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.PodReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -113,7 +113,7 @@ final class Warnings implements Amendment {
                 || report.terminations().stream()
                         .filter(end -> !end.time().isBefore(event.first()))
                         .anyMatch(end -> end.containers().isEmpty()
-                                || end.containers().stream().anyMatch(EndedContainer::watched));
+                                || end.containers().stream().anyMatch(TerminatedContainer::watched));
     }
 
     private static boolean isNews(ApiPod pod, Event event, List<Problem> known) {

@@ -1,17 +1,17 @@
 package io.kubepods.plugin.check;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
-import static io.kubepods.diagnosis.HumanUnits.ago;
-import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.problems.HumanUnits.ago;
+import static io.kubepods.diagnosis.problems.HumanUnits.count;
 
 import io.kubepods.agent.kubernetes.pods.PodReader;
-import io.kubepods.diagnosis.Acceptance;
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.Acceptance;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.plugin.check.workload.AutoscalerProblems;
 import io.kubepods.plugin.check.workload.HangingJob;
 import io.kubepods.plugin.objects.Api;

@@ -1,7 +1,7 @@
 package io.kubepods.plugin.command;
 
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Step;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Step;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Deployer;
 import io.kubepods.plugin.objects.Kubectl;

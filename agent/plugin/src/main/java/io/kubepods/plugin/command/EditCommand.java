@@ -5,7 +5,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.kubernetes.pods.PodReader;
-import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.problems.Edit;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.objects.Controller;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.kubepods.plugin.command;
 
-import io.kubepods.diagnosis.Edit;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Step;
+import io.kubepods.diagnosis.problems.Edit;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Step;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Kubectl;
 import java.util.ArrayList;

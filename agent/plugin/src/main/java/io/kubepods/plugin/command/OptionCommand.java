@@ -5,7 +5,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.texts;
 
-import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.problems.Edit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

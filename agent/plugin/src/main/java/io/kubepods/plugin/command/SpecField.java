@@ -1,6 +1,6 @@
 package io.kubepods.plugin.command;
 
-import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.problems.Edit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -8,7 +8,7 @@ import io.kubepods.agent.kubernetes.pods.PodReader;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Workload;
-import io.kubepods.report.PodName;
+import io.kubepods.diagnosis.report.PodName;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.kubepods.plugin.fetch;
 
-import io.kubepods.report.ContainerOrder;
+import io.kubepods.diagnosis.report.ContainerOrder;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package io.kubepods.plugin.fetch;
 
-import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.problems.HumanUnits;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

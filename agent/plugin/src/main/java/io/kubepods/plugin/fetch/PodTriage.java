@@ -4,7 +4,7 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.problems.Diagnosis;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.plugin.check.AgentView;
 import io.kubepods.plugin.check.PodDiagnosis;

@@ -2,7 +2,7 @@ package io.kubepods.plugin.fetch;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.check.workload.Revision;
 import io.kubepods.plugin.check.workload.Rollout;

@@ -1,6 +1,6 @@
 package io.kubepods.plugin.fetch;
 
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.check.log.ContainerLog;
 import io.kubepods.plugin.check.service.Services;
@@ -11,12 +11,12 @@ import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.plugin.objects.Inventory;
-import io.kubepods.report.AlertReport;
-import io.kubepods.report.ContainerReport;
-import io.kubepods.report.IncidentReport;
-import io.kubepods.report.NodeReport;
-import io.kubepods.report.PodReport;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.diagnosis.report.AlertReport;
+import io.kubepods.diagnosis.report.ContainerReport;
+import io.kubepods.diagnosis.report.IncidentReport;
+import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.TerminationReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.kubepods.plugin.fetch;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.kubernetes.kube.KubernetesJson;
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.plugin.check.CompletedJob;
 import io.kubepods.plugin.check.workload.AutoscalerProblems;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;

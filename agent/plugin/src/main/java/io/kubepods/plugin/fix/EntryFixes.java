@@ -1,12 +1,12 @@
 package io.kubepods.plugin.fix;
 
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Raise;
-import io.kubepods.diagnosis.checks.NotReady;
-import io.kubepods.diagnosis.checks.ends.Failed;
-import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Raise;
+import io.kubepods.diagnosis.problems.checks.NotReady;
+import io.kubepods.diagnosis.problems.checks.termination.Failed;
+import io.kubepods.diagnosis.problems.checks.termination.ProbeFailed;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Overview;
 import io.kubepods.plugin.fetch.Collector;

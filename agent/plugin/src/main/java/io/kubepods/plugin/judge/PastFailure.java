@@ -1,7 +1,7 @@
 package io.kubepods.plugin.judge;
 
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.checks.termination.OomKilled;
 import io.kubepods.plugin.check.probe.ProbeKill;
 import io.kubepods.plugin.objects.ApiPod;
 import java.time.Duration;

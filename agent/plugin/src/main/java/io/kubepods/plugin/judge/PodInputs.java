@@ -1,18 +1,18 @@
 package io.kubepods.plugin.judge;
 
 import io.kubepods.agent.view.ReportedProblems;
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.plugin.check.AgentView;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.fetch.Snapshot.ListedPod;
 import io.kubepods.plugin.fetch.Snapshot.OnNode;
 import io.kubepods.plugin.objects.Events;
-import io.kubepods.report.ContainerReport;
-import io.kubepods.report.IncidentReport;
-import io.kubepods.report.PodName;
-import io.kubepods.report.PodReport;
-import io.kubepods.report.TerminationReport;
+import io.kubepods.diagnosis.report.ContainerReport;
+import io.kubepods.diagnosis.report.IncidentReport;
+import io.kubepods.diagnosis.report.PodName;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.TerminationReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

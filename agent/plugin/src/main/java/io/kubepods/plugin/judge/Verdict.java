@@ -1,10 +1,10 @@
 package io.kubepods.plugin.judge;
 
-import io.kubepods.diagnosis.Bug;
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.plugin.check.JudgedEnd;
+import io.kubepods.diagnosis.problems.Bug;
+import io.kubepods.diagnosis.problems.Diagnosis;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.plugin.check.JudgedTermination;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Events;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param terminations one by one, if the snapshot has the agent's records or there is no agent
  */
 public record Verdict(
-        ObjectRef subject, @Nullable PodInputs inputs, Diagnosis diagnosis, List<JudgedEnd> terminations) {
+        ObjectRef subject, @Nullable PodInputs inputs, Diagnosis diagnosis, List<JudgedTermination> terminations) {
     /** Only for a pod. */
     public PodInputs pod() {
         return Objects.requireNonNull(inputs);

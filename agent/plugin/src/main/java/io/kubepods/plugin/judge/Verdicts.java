@@ -1,7 +1,7 @@
 package io.kubepods.plugin.judge;
 
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
 import java.util.List;
 import java.util.Map;

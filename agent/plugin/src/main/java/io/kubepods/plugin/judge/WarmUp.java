@@ -1,8 +1,8 @@
 package io.kubepods.plugin.judge;
 
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.checks.NotReady;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.check.Startup;
 import io.kubepods.plugin.check.workload.Rollout;

@@ -3,10 +3,10 @@ package io.kubepods.plugin.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.elements;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
-import static io.kubepods.diagnosis.HumanUnits.duration;
+import static io.kubepods.diagnosis.problems.HumanUnits.duration;
 
 import io.kubepods.agent.kubernetes.pods.PodReader;
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.kubepods.plugin.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import java.util.Comparator;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;

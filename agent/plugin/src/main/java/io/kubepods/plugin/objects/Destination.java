@@ -1,6 +1,6 @@
 package io.kubepods.plugin.objects;
 
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.kubepods.plugin.objects;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
-import static io.kubepods.diagnosis.HumanUnits.ago;
+import static io.kubepods.diagnosis.problems.HumanUnits.ago;
 
 import io.kubepods.agent.kubernetes.pods.PodEvents;
-import io.kubepods.diagnosis.Quote;
+import io.kubepods.diagnosis.problems.Quote;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;

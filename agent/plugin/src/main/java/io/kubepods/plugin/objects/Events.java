@@ -1,6 +1,6 @@
 package io.kubepods.plugin.objects;
 
-import io.kubepods.diagnosis.Quote;
+import io.kubepods.diagnosis.problems.Quote;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

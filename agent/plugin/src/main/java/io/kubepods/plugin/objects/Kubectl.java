@@ -1,6 +1,6 @@
 package io.kubepods.plugin.objects;
 
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;

@@ -1,19 +1,19 @@
 package io.kubepods.plugin.print;
 
-import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.problems.HumanUnits.count;
 
 import io.kubepods.agent.view.AdviceText;
 import io.kubepods.agent.view.ExplainText;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.SpecText;
-import io.kubepods.diagnosis.Acceptance;
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.Diagnosis;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
-import io.kubepods.diagnosis.checks.NotReady;
-import io.kubepods.diagnosis.checks.ends.Ended;
-import io.kubepods.diagnosis.checks.ends.Failed;
+import io.kubepods.diagnosis.problems.Acceptance;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.Diagnosis;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
+import io.kubepods.diagnosis.problems.checks.NotReady;
+import io.kubepods.diagnosis.problems.checks.termination.Terminated;
+import io.kubepods.diagnosis.problems.checks.termination.Failed;
 import io.kubepods.plugin.answers.Explanation;
 import io.kubepods.plugin.answers.Explanation.Replica;
 import io.kubepods.plugin.check.PluginCatalogue;
@@ -23,8 +23,8 @@ import io.kubepods.plugin.check.TemplateDifference;
 import io.kubepods.plugin.check.workload.RolloutVerdict;
 import io.kubepods.plugin.objects.Destination;
 import io.kubepods.plugin.objects.Events;
-import io.kubepods.report.AlertReport;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.AlertReport;
+import io.kubepods.diagnosis.report.PodReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -238,10 +238,10 @@ public record ExplanationText(
 
     /** Such a problem comes and goes in a crash loop. */
     private static boolean isPhaseOfLoop(Problem problem, Replica pod) {
-        return (problem.id().equals(NotReady.ID) || problem.id().equals(Ended.ID))
+        return (problem.id().equals(NotReady.ID) || problem.id().equals(Terminated.ID))
                 && pod.problems().stream()
                         .anyMatch(end -> end.time() != null
-                                && !end.id().equals(Ended.ID)
+                                && !end.id().equals(Terminated.ID)
                                 && Objects.equals(end.container(), problem.container()));
     }
 

@@ -2,12 +2,12 @@ package io.kubepods.plugin.print;
 
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.TopText;
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.ProblemLine;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.ProblemLine;
 import io.kubepods.plugin.answers.Incidents;
 import io.kubepods.plugin.answers.NodeSummary;
-import io.kubepods.report.NodeReport;
+import io.kubepods.diagnosis.report.NodeReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.agent.text.SafeText;
 import io.kubepods.agent.view.TopText;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.tracking.OngoingProblem;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.tracking.OngoingProblem;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,8 +1,8 @@
 package io.kubepods.plugin.print;
 
-import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.problems.HumanUnits.count;
 
-import io.kubepods.diagnosis.HumanUnits;
+import io.kubepods.diagnosis.problems.HumanUnits;
 import io.kubepods.plugin.advise.WorkloadAdvice;
 import io.kubepods.plugin.advise.WorkloadAdvice.Container;
 import io.kubepods.plugin.advise.WorkloadAdvice.Setting;

@@ -9,7 +9,7 @@ import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.plugin.advise.AdviseRun;
-import io.kubepods.report.AdviceReport;
+import io.kubepods.diagnosis.report.AdviceReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

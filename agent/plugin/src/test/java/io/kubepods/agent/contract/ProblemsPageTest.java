@@ -2,8 +2,8 @@ package io.kubepods.agent.contract;
 
 import io.kubepods.GoldenFile;
 import io.kubepods.Repository;
-import io.kubepods.diagnosis.Catalogue;
-import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.problems.Catalogue;
+import io.kubepods.diagnosis.problems.Check;
 import io.kubepods.plugin.check.PluginCatalogue;
 import java.io.IOException;
 import java.util.LinkedHashMap;

@@ -16,13 +16,13 @@ import io.kubepods.agent.support.Exposition;
 import io.kubepods.agent.view.PodSearch;
 import io.kubepods.agent.view.ProblemText;
 import io.kubepods.agent.view.Routes;
-import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.problems.Diagnosis;
 import io.kubepods.plugin.check.AgentView;
 import io.kubepods.plugin.check.PodDiagnosis;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
-import io.kubepods.report.PodReport;
+import io.kubepods.diagnosis.report.PodReport;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Gives extreme but valid numbers to the fields of a pod. No route of the agent and no check of the plugin may fail. */
-class ExtremeNumbersTest extends EndsNode {
+class ExtremeNumbersTest extends TerminationsNode {
     private static final Map<String, List<String>> VALUES = Map.of(
             "COUNT", List.of("1", "3", "2147483647"),
             "CODE", List.of("-2147483648", "-1", "0", "1", "137", "143", "2147483647"),

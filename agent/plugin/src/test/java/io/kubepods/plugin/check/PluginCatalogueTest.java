@@ -2,8 +2,8 @@ package io.kubepods.plugin.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.diagnosis.Acceptance;
-import io.kubepods.diagnosis.Check;
+import io.kubepods.diagnosis.problems.Acceptance;
+import io.kubepods.diagnosis.problems.Check;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.kubepods.plugin.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kubepods.agent.support.Reported;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.objects.Controller;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.kubepods.plugin.check;
 
-import io.kubepods.diagnosis.Diagnosis;
+import io.kubepods.diagnosis.problems.Diagnosis;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;

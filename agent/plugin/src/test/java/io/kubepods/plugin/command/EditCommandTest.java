@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Seed;
-import io.kubepods.diagnosis.Edit;
+import io.kubepods.diagnosis.problems.Edit;
 import io.kubepods.plugin.check.Scene;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Kubectl;

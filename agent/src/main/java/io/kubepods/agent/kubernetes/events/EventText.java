@@ -3,10 +3,10 @@ package io.kubepods.agent.kubernetes.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubepods.agent.text.SafeText;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.ProblemLine;
-import io.kubepods.ends.termination.Shortage;
-import io.kubepods.ends.termination.Termination;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.ProblemLine;
+import io.kubepods.termination.Shortage;
+import io.kubepods.termination.Termination;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;

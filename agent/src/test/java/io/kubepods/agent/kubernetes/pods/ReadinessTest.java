@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.PodsFileScenario;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

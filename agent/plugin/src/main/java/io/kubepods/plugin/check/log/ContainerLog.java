@@ -1,11 +1,11 @@
 package io.kubepods.plugin.check.log;
 
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
-import io.kubepods.diagnosis.checks.ends.ExitCodes;
-import io.kubepods.diagnosis.checks.ends.Failed;
-import io.kubepods.diagnosis.checks.ends.OomKilled;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
+import io.kubepods.diagnosis.problems.checks.termination.ExitCodes;
+import io.kubepods.diagnosis.problems.checks.termination.Failed;
+import io.kubepods.diagnosis.problems.checks.termination.OomKilled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,11 +4,11 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.find;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Edit;
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
-import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.problems.Edit;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
+import io.kubepods.diagnosis.problems.checks.termination.ProbeFailed;
 import io.kubepods.plugin.objects.Event;
 import java.util.ArrayList;
 import java.util.List;

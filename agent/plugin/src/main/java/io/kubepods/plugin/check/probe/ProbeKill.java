@@ -1,7 +1,7 @@
 package io.kubepods.plugin.check.probe;
 
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.ends.ProbeFailed;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.checks.termination.ProbeFailed;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.kubepods.plugin.check.probe;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.checks.NotReady;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.plugin.objects.ApiPod;
 import java.util.List;

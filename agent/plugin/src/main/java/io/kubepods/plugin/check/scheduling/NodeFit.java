@@ -3,10 +3,10 @@ package io.kubepods.plugin.check.scheduling;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.plugin.objects.Api;

@@ -2,7 +2,7 @@ package io.kubepods.plugin.check.scheduling;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Described;

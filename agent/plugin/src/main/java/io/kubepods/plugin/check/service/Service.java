@@ -3,7 +3,7 @@ package io.kubepods.plugin.check.service;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Requirement;
 import java.util.List;

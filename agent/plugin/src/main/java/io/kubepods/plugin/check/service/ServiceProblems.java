@@ -3,10 +3,10 @@ package io.kubepods.plugin.check.service;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.view.NearestNames;
-import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.ObjectRef;
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.check.probe.ProbeFix;
 import io.kubepods.plugin.objects.Requirement;
 import java.util.Comparator;

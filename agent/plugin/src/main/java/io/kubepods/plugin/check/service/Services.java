@@ -1,6 +1,6 @@
 package io.kubepods.plugin.check.service;
 
-import io.kubepods.diagnosis.ObjectRef;
+import io.kubepods.diagnosis.problems.ObjectRef;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

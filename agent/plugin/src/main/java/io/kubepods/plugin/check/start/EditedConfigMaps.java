@@ -2,10 +2,10 @@ package io.kubepods.plugin.check.start;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
-import io.kubepods.diagnosis.checks.NotReady;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
+import io.kubepods.diagnosis.problems.checks.NotReady;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;

@@ -2,10 +2,10 @@ package io.kubepods.plugin.check.workload;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Kubectl;

@@ -2,15 +2,15 @@ package io.kubepods.plugin.check.workload;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
-import static io.kubepods.diagnosis.HumanUnits.ago;
-import static io.kubepods.diagnosis.HumanUnits.count;
-import static io.kubepods.diagnosis.HumanUnits.duration;
+import static io.kubepods.diagnosis.problems.HumanUnits.ago;
+import static io.kubepods.diagnosis.problems.HumanUnits.count;
+import static io.kubepods.diagnosis.problems.HumanUnits.duration;
 
-import io.kubepods.diagnosis.Check;
-import io.kubepods.diagnosis.Check.Kind;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Step;
-import io.kubepods.diagnosis.Trait;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Step;
+import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Controller;
 import java.time.Duration;

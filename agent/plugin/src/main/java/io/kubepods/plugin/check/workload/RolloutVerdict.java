@@ -1,21 +1,21 @@
 package io.kubepods.plugin.check.workload;
 
-import static io.kubepods.diagnosis.HumanUnits.ago;
-import static io.kubepods.diagnosis.HumanUnits.count;
+import static io.kubepods.diagnosis.problems.HumanUnits.ago;
+import static io.kubepods.diagnosis.problems.HumanUnits.count;
 
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.HumanUnits;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Step;
-import io.kubepods.diagnosis.checks.NotReady;
-import io.kubepods.diagnosis.checks.NotRunning;
-import io.kubepods.diagnosis.checks.ends.Failed;
-import io.kubepods.diagnosis.checks.ends.Killed;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Step;
+import io.kubepods.diagnosis.problems.checks.NotReady;
+import io.kubepods.diagnosis.problems.checks.NotRunning;
+import io.kubepods.diagnosis.problems.checks.termination.Failed;
+import io.kubepods.diagnosis.problems.checks.termination.Killed;
 import io.kubepods.plugin.command.DeployedFix;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Deployer;
-import io.kubepods.tracking.OngoingProblem;
+import io.kubepods.diagnosis.tracking.OngoingProblem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package io.kubepods.plugin.check.workload;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.diagnosis.Cause;
-import io.kubepods.diagnosis.Problem;
-import io.kubepods.diagnosis.Step;
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Step;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Event;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.kubepods.plugin.check.workload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.diagnosis.Problem;
+import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.plugin.answers.Gate;
 import io.kubepods.plugin.check.Scene;
 import io.kubepods.plugin.command.FixCommands;

@@ -1,0 +1,18 @@
+package io.kubepods.plugin.check;
+
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.termination.Termination;
+import io.kubepods.diagnosis.report.TerminationReport;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One termination with its own verdict. A diagnosis merges equal ones.
+ *
+ * @param record the agent's; null if only Kubernetes knows the termination
+ */
+public record JudgedTermination(Problem problem, Termination facts, TerminationReport.@Nullable Entry record) {
+    public JudgedTermination map(UnaryOperator<Problem> change) {
+        return new JudgedTermination(change.apply(problem), facts, record);
+    }
+}

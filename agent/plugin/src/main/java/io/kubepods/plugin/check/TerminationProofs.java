@@ -1,0 +1,370 @@
+package io.kubepods.plugin.check;
+
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
+import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
+import static io.kubepods.diagnosis.problems.HumanUnits.duration;
+
+import io.kubepods.diagnosis.problems.Cause;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Check.Kind;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Quote;
+import io.kubepods.diagnosis.problems.Trait;
+import io.kubepods.diagnosis.problems.checks.Restarted;
+import io.kubepods.diagnosis.problems.checks.termination.Terminated;
+import io.kubepods.diagnosis.problems.checks.termination.ExitCodes;
+import io.kubepods.diagnosis.problems.checks.termination.Failed;
+import io.kubepods.diagnosis.problems.checks.termination.ProbeFailed;
+import io.kubepods.diagnosis.problems.checks.termination.Stopped;
+import io.kubepods.diagnosis.problems.checks.limits.SharedMemoryFull;
+import io.kubepods.diagnosis.problems.checks.storage.StorageFixes;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.plugin.check.log.LogEvidence;
+import io.kubepods.plugin.check.probe.ProbeFix;
+import io.kubepods.plugin.check.probe.ProbeKill;
+import io.kubepods.plugin.check.start.StartFailures;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Described;
+import io.kubepods.plugin.objects.Event;
+import io.kubepods.plugin.objects.Events;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** Proves or refutes what is suspected about an end, and adds the messages that only the plugin may show. */
+final class TerminationProofs {
+    static final Kind HOOK_FAILED = new Kind(
+                    "hook_failed",
+                    Check.Scope.POD,
+                    "The kubelet killed the container, because its `postStart` hook failed.",
+                    "Fix the hook. The kubelet's log has its output.")
+            .with(Trait.KILLED_BY_KUBELET);
+
+    /** Ends for which SIGTERM from the kubelet is a possible cause. */
+    private static final Set<TerminationCause> EXITS =
+            Set.of(TerminationCause.KILLED, TerminationCause.ERROR, TerminationCause.EXITED, TerminationCause.UNKNOWN);
+
+    private static final int BOOT_SEVERITY = 30;
+    private static final String HOOK_TITLE = "killed because its postStart hook failed";
+    private static final Pattern PLANNED = Pattern.compile("definition changed|resize requires restart");
+
+    /** If the status never shows an end, the kubelet has noticed it late. Its Events can be this late too. */
+    private static final Duration LATE_NOTICE = Duration.ofSeconds(30);
+
+    private static final Pattern NO_PROGRAM = Pattern.compile("exec: \"|executable file");
+    private static final Pattern NO_SPACE = Pattern.compile("No space left on device|[Bb]us error");
+    private static final Pattern SHARED_MEMORY = Pattern.compile("/dev/shm|shared memory");
+
+    private final @Nullable ApiPod pod;
+    private final Events all;
+    private final Described node;
+    private final Activity activity;
+    private final Instant now;
+    private final Set<String> notChecked;
+
+    /**
+     * @param pod null if it no longer exists
+     * @param all of all pods with its name
+     * @param notChecked gets what Events cannot decide
+     */
+    TerminationProofs(
+            @Nullable ApiPod pod, Events all, Described node, Activity activity, Instant now, Set<String> notChecked) {
+        this.pod = pod;
+        this.all = all;
+        this.node = node;
+        this.activity = activity;
+        this.now = now;
+        this.notChecked = notChecked;
+    }
+
+    Problem join(ObservedTermination end) {
+        String uid = end.facts().podUid();
+        ApiPod same = pod != null && pod.parsed().uid().equals(uid) ? pod : null;
+        Events events = same == null ? all.about(uid) : same.events();
+        TerminatedContainer instance = end.instance();
+        Optional<Problem.Builder> boot = Optional.ofNullable(instance)
+                .filter(each -> !TerminatedContainer.NODE_RESTART.equals(each.stoppedFor()))
+                .flatMap(each -> ExitHints.nodeRestart(each, end.facts().time(), node, events, now));
+        Problem.Builder problem;
+        if (instance == null) {
+            problem = ofPod(end, events);
+        } else if (instance.killer() != null && instance.killer().isProven()) {
+            problem = end.problem().toBuilder();
+        } else if (boot.isPresent()) {
+            problem = replace(end, instance, boot.get())
+                    .severity(Math.min(end.problem().severity(), BOOT_SEVERITY));
+        } else if (instance.stoppedFor() != null) {
+            problem = ofStopped(end, instance, events);
+        } else if (EXITS.contains(end.facts().cause()) && instance.gracePeriodSeconds() == null) {
+            problem = ofExit(
+                    end,
+                    instance,
+                    same == null ? MissingNode.getInstance() : same.specOf(instance.container()),
+                    events);
+        } else {
+            problem = end.problem().toBuilder();
+        }
+        if (same != null) {
+            end.facts().containers().forEach(each -> addStatus(problem, same, each));
+            if (instance != null
+                    && instance.killer() == null
+                    && EXITS.contains(end.facts().cause())) {
+                addExitCode(problem, same, instance);
+                addSharedMemory(problem, same, instance);
+            }
+        }
+        if (isOfEarlierPod(end)) {
+            problem.addToTitle(", in an earlier pod of this name");
+        }
+        return problem.build();
+    }
+
+    boolean isOfEarlierPod(ObservedTermination end) {
+        String uid = end.facts().podUid();
+        return pod != null && !uid.isEmpty() && !pod.parsed().uid().equals(uid);
+    }
+
+    private Problem.Builder ofPod(ObservedTermination end, Events events) {
+        Problem.Builder problem = end.problem().toBuilder();
+        Lifecycle.Disruption disruption = end.facts().disruption();
+        if (end.facts().cause() == TerminationCause.PREEMPTED) {
+            Event event = events.withReason("Preempted", "Preempting").newest().orElse(null);
+            if (event == null) {
+                notChecked.add("which pod preempted it ("
+                        + (events.isReadable() ? "no Event names it" : "Events cannot be listed") + ")");
+                return problem;
+            }
+            problem.evidence(event.quote(now));
+            return event.related().isEmpty()
+                    ? problem
+                    : problem.title("preempted by the pod " + event.related() + ", which has a higher priority");
+        }
+        if (end.facts().cause() == TerminationCause.EVICTED && disruption != null) {
+            Quote event = disruption.message().isEmpty()
+                    ? events.withReason("Evicted").quote(now)
+                    : Quote.NONE;
+            if (pod != null) {
+                StorageFixes.afterEviction(
+                        problem, disruption.message() + event, pod.parsed().storage());
+            }
+            return problem.evidence(event);
+        }
+        if (disruption != null && disruption.reason().equals("DeadlineExceeded")) {
+            String seconds = pod == null ? "" : text(pod.spec(), "activeDeadlineSeconds");
+            return problem.id(WorkloadProblems.DEADLINE_EXCEEDED.id())
+                    .evidence(seconds.isEmpty() ? "" : "Its activeDeadlineSeconds is " + seconds + ".");
+        }
+        return problem;
+    }
+
+    private Problem.Builder ofStopped(ObservedTermination end, TerminatedContainer instance, Events events) {
+        Problem.Builder problem = end.problem().toBuilder();
+        if (TerminatedContainer.POST_START_HOOK.equals(instance.stoppedFor())) {
+            Events hooks = events.ofContainer(instance.container()).withReason("FailedPostStartHook");
+            return problem.id(HOOK_FAILED.id())
+                    .title(HOOK_TITLE)
+                    .cause(Cause.UNKNOWN)
+                    .evidence(hooks.quote(now));
+        }
+        return problem.evidence(events.withReason("SandboxChanged").quote(now));
+    }
+
+    private Problem.Builder ofExit(ObservedTermination end, TerminatedContainer instance, JsonNode spec, Events events) {
+        Problem problem = end.problem();
+        Instant endedAt = end.facts().time();
+        Instant startedAt = instance.startedAt();
+        if (startedAt == null || (instance.exit() != null && instance.exit().isStartError())) {
+            return problem.toBuilder();
+        }
+        Events own = events.ofContainer(instance.container());
+        ProbeKill probe = new ProbeKill(instance.container(), spec, events, startedAt, endedAt);
+        ProbeFix.Seen seen = activity.seen(instance.containerId(), problem.before(), pod);
+        Event kill = probe.proof().orElse(null);
+        if (kill != null) {
+            return replace(end, instance, probe.problem(kill, "killed", seen, now))
+                    .count(kill.last().isAfter(endedAt) ? problem.count() : Math.max(problem.count(), kill.count()));
+        }
+        Events hooks = own.withReason("FailedPostStartHook")
+                .where(event -> event.occurred(startedAt, endedAt)
+                        || (events.mayBeRateLimited() && wasBrief(spec, startedAt, endedAt)));
+        if (!hooks.isEmpty()) {
+            return replace(
+                    end,
+                    instance,
+                    HOOK_FAILED
+                            .problem(0, HOOK_TITLE)
+                            .evidence(hooks.quote(now))
+                            .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it."));
+        }
+        boolean isLost = instance.exit() == null || instance.exit().isLost();
+        Instant noticedBy = endedAt.plus(isLost ? LATE_NOTICE : Duration.ofSeconds(1));
+        Events during = events.where(event -> event.occurred(startedAt.plusSeconds(1), noticedBy));
+        Events planned = during.ofContainer(instance.container())
+                .withReason("Killing")
+                .where(event -> PLANNED.matcher(event.message()).find());
+        if (!planned.isEmpty()) {
+            return Problem.titled("restarted because its spec changed")
+                    .id(Restarted.ID)
+                    .container(problem.container(), problem.containerId())
+                    .evidence(planned.quote(now));
+        }
+        if (instance.killer() != null) {
+            return problem.toBuilder()
+                    .evidence(during.withReason("SandboxChanged").quote(now));
+        }
+        Events sandbox = during.withReason("SandboxChanged");
+        // Without the second Event, the container may have ended by itself just before its sandbox.
+        if (!sandbox.isEmpty()
+                && !during.ofContainer(instance.container())
+                        .withReason("Killing")
+                        .isEmpty()) {
+            return replace(end, instance, Stopped.sandboxLost().id(Stopped.ID)).evidence(sandbox.quote(now));
+        }
+        Event otherKill = probe.killOfOtherInstance().orElse(null);
+        if (otherKill != null) {
+            return replace(end, instance, probe.problem(otherKill, "probably killed", seen, now))
+                    .suspicion(
+                            "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
+        }
+        Event failures = probe.failuresWithoutKill(now).orElse(null);
+        if (failures != null) {
+            return replace(end, instance, probe.problem(failures, "probably killed", seen, now))
+                    .suspicion(
+                            "The probe has failed often enough for a kill. The Event of the kill may have expired, or the kubelet has dropped it.");
+        }
+        return (isTooEarly(end, instance) ? provisional(end) : unproven(end, instance, probe))
+                .evidence(sandbox.quote(now));
+    }
+
+    /** A container whose hook fails at once ends within its grace period. */
+    private boolean wasBrief(JsonNode spec, Instant startedAt, Instant endedAt) {
+        long grace = pod == null
+                ? 0
+                : pod.spec().path("terminationGracePeriodSeconds").asInt(Lifecycle.DEFAULT_GRACE_SECONDS);
+        return spec.path("lifecycle").has("postStart")
+                && Duration.between(startedAt, endedAt).toSeconds() <= grace + 5;
+    }
+
+    /** True if the kubelet may have stopped this instance, and neither an agent nor an Event has had the time to say why. */
+    private boolean isTooEarly(ObservedTermination end, TerminatedContainer instance) {
+        ContainerExit exit = instance.exit();
+        return !end.isRecorded()
+                && exit != null
+                && (exit.code() == 0 || exit.code() == ContainerExit.SIGTERM)
+                && end.facts().time().plus(ProbeKill.LATE_EVENTS).isAfter(now);
+    }
+
+    private static Problem.Builder provisional(ObservedTermination end) {
+        Problem problem = end.problem();
+        return Problem.titled("ended, and the cause is not known yet")
+                .id(Terminated.ID)
+                .container(problem.container(), problem.containerId())
+                .time(problem.time())
+                .evidence("The kubelet may have stopped it. Ask again in a few seconds.");
+    }
+
+    private Problem.Builder unproven(ObservedTermination end, TerminatedContainer instance, ProbeKill probe) {
+        String id = end.problem().id();
+        boolean isSuspected = id.equals(ProbeKill.ID)
+                || (id.equals(Failed.ID)
+                        && ProbeFailed.mayExplainError(instance, end.problem().before()));
+        String doubt = probe.doubt(now);
+        if (doubt == null && isSuspected) {
+            return end.withoutProbe().toBuilder().evidence("No Event says that the kubelet killed it for a probe.");
+        }
+        if (doubt != null && (isSuspected || probe.isPossible())) {
+            notChecked.add("whether a probe ended container " + probe.container() + " (" + doubt + ")");
+        }
+        return end.problem().toBuilder();
+    }
+
+    /** Keeps the facts of the end for a problem with another cause. */
+    private static Problem.Builder replace(ObservedTermination end, TerminatedContainer instance, Problem.Builder cause) {
+        Problem old = end.problem();
+        ContainerExit exit = instance.exit();
+        Instant startedAt = Objects.requireNonNull(instance.startedAt());
+        String code = exit == null || exit.isLost() ? "" : " with exit code " + exit.code();
+        return cause.severity(old.isNote() ? 0 : Math.max(old.severity(), ProbeKill.SEVERITY / 2))
+                .container(old.container(), old.containerId())
+                .evidence("It ended" + code + " after "
+                        + duration(Duration.between(startedAt, end.facts().time())) + ".")
+                .time(old.time())
+                .count(old.count())
+                .before(old.before());
+    }
+
+    /** The runtimes give /dev/shm 64 MiB, whatever the memory limit is. Programs report it like a full disk. */
+    private static void addSharedMemory(Problem.Builder problem, ApiPod pod, TerminatedContainer instance) {
+        String message = text(pod.terminated(instance.containerId()), "message");
+        boolean isMounted = objects(pod.specOf(instance.container()), "volumeMounts")
+                .anyMatch(mount -> text(mount, "mountPath").startsWith("/dev/shm"));
+        if (!isMounted
+                && NO_SPACE.matcher(message).find()
+                && SHARED_MEMORY.matcher(message).find()) {
+            problem.suspicion("/dev/shm is full. It has only 64Mi, whatever the memory limit is.")
+                    .fix(SharedMemoryFull.FIX, SharedMemoryFull.EDIT);
+        }
+    }
+
+    private static void addExitCode(Problem.Builder problem, ApiPod pod, TerminatedContainer instance) {
+        ContainerExit exit = instance.exit();
+        Problem plain = problem.build();
+        if (exit != null && plain.id().equals(Failed.ID) && !plain.hasSuspicion()) {
+            // An agent that has measured its memory has already judged the heap.
+            ExitCodes.explain(
+                    problem,
+                    exit.code(),
+                    ExitHints.runtime(pod.specOf(instance.container())),
+                    instance.memory() == null ? null : false);
+        }
+    }
+
+    /** The runtime quotes the program that it cannot find. That is the whole command line, with any secrets, if the spec has it in one string. */
+    private static void addStartError(Problem.Builder problem, String message, JsonNode spec) {
+        String program = spec.at(spec.has("command") ? "/command/0" : "/args/0")
+                .asString("")
+                .strip();
+        String[] words = program.split("\\s", 2);
+        if (words.length == 2
+                && message.contains(words[0])
+                && NO_PROGRAM.matcher(message).find()) {
+            problem.evidence(
+                            "The executable file was not found: its command has the program and the arguments in one string.")
+                    .fix("Give each argument its own item in command or args, or run the line with sh -c.");
+        } else {
+            problem.evidence(Api.says(message));
+            StartFailures.describeIfLimitTooLow(problem, message, spec);
+        }
+    }
+
+    private static void addStatus(Problem.Builder problem, ApiPod pod, TerminatedContainer instance) {
+        JsonNode terminated = pod.terminated(instance.containerId());
+        ContainerExit exit = instance.exit();
+        boolean isOfRuntime = exit != null && (exit.isStartError() || exit.isLost());
+        if (isOfRuntime) {
+            addStartError(problem, text(terminated, "message"), pod.specOf(instance.container()));
+        } else if (!LogEvidence.hasLogInStatus(pod, instance.container())) {
+            problem.evidence(Api.quote("Its termination message", text(terminated, "message")));
+        }
+        JsonNode status = pod.statusOf(instance.container());
+        JsonNode waiting = status.at("/state/waiting");
+        if (terminated.equals(status.at("/lastState/terminated")) && !terminated.isMissingNode()) {
+            switch (text(waiting, "reason")) {
+                case "CrashLoopBackOff" ->
+                    problem.evidence("It is in CrashLoopBackOff: the kubelet waits longer before each restart.");
+                case "PostStartHookError" -> problem.evidence(Api.says(text(waiting, "message")));
+                default -> {}
+            }
+        }
+    }
+}

@@ -1,0 +1,281 @@
+package io.kubepods.diagnosis.alert;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.kubepods.diagnosis.problems.Acceptance;
+import io.kubepods.diagnosis.problems.Alert;
+import io.kubepods.diagnosis.problems.Catalogue;
+import io.kubepods.diagnosis.problems.Edit;
+import io.kubepods.diagnosis.problems.TerminationProblems;
+import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Raise;
+import io.kubepods.diagnosis.problems.Step;
+import io.kubepods.diagnosis.problems.Trigger;
+import io.kubepods.diagnosis.problems.checks.termination.LargestPart;
+import io.kubepods.diagnosis.problems.checks.termination.OomKilled;
+import io.kubepods.diagnosis.problems.checks.termination.ProbeFailed;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.Recovery;
+import io.kubepods.termination.Shortage;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.Clients;
+import io.kubepods.measure.Known;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.model.kubelet.OomScoreAdj;
+import io.kubepods.model.kubelet.Owner;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Workload;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the problems of one pod into harms.
+ *
+ * @param pod null if the API does not have it
+ * @param nodeMemory in bytes; negative if it is unknown
+ */
+public record PodHarms(
+        String uid, String namespace, String name, @Nullable Pod pod, long nodeMemory, Instant now) {
+
+    /** @param addValues puts the recommended values into a problem's fix */
+    public List<Harm> of(List<Problem> problems, List<TerminationProblems.Judged> ends, UnaryOperator<Problem> addValues) {
+        if (namespace.isEmpty()) {
+            return List.of(); // a uid has no owner. The node reports its OOM kills
+        }
+        List<Harm> harms = new ArrayList<>(0);
+        for (Problem problem : problems) {
+            for (Trigger trigger : Catalogue.triggers(problem.id())) {
+                if (!trigger.countsTerminations() && isHarm(problem, trigger)) {
+                    harms.add(lasting(trigger, problem, addValues.apply(problem)));
+                }
+            }
+        }
+        for (TerminationProblems.Judged each : ends) {
+            for (Trigger trigger : Catalogue.triggers(each.problem().id())) {
+                if (trigger.countsTerminations() && trigger.counts().test(each.end()) && isHarm(each)) {
+                    harms.add(ended(trigger, each, addValues.apply(each.problem())));
+                }
+            }
+        }
+        return List.copyOf(harms);
+    }
+
+    private boolean isHarm(Problem problem, Trigger trigger) {
+        boolean isUnprovenVictim = trigger.alert().joinsVictims() && problem.hasSuspicion();
+        return problem.severity() >= trigger.leastSeverity() && !isUnprovenVictim && isNamed(problem.container());
+    }
+
+    /** False while a problem has the start of a container's id instead of its name, because the API has not named the container yet. */
+    private boolean isNamed(@Nullable String container) {
+        return container == null
+                || pod == null
+                || spec().allContainers().anyMatch(each -> each.name().equals(container))
+                || pod.containers().values().stream()
+                        .anyMatch(each -> each.name().equals(container));
+    }
+
+    private boolean isHarm(TerminationProblems.Judged judged) {
+        Termination end = judged.end();
+        boolean isAccepted = judged.problem().isNote()
+                || (pod != null && Acceptance.isAccepted(judged.problem().id(), pod.accepted()));
+        boolean isCured = end.isLimitRaised() != null || changeOfLimit(end) > 0;
+        return end.isSettled() && OpenAlerts.isRecent(end.time(), now) && !isAccepted && !isCured;
+    }
+
+    private int changeOfLimit(Termination end) {
+        return pod == null ? 0 : Recovery.changeOfLimit(end, pod);
+    }
+
+    private PodSpec spec() {
+        return pod == null ? PodSpec.NONE : pod.info().spec();
+    }
+
+    private Harm lasting(Trigger trigger, Problem problem, Problem valued) {
+        SpecLimits limits = SpecLimits.of(problem, spec());
+        String cause = switch (trigger.alert()) {
+            case POD_DOWN -> waitingReason(problem.container());
+            case THROTTLED -> isOverloaded(problem) ? AlertLabels.OVERLOADED : "";
+            default -> "";
+        };
+        AlertLabels labels = labels(trigger, problem, valued, cause, raisedLimit(problem, limits), false, null);
+        return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.history(), hasNoRoom(valued));
+    }
+
+    /** Returns true if a problem of throttling is an overload. Its history has a delay of 0 while the container stays at its limit. */
+    private boolean isOverloaded(Problem problem) {
+        return Objects.equals(problem.history().value(), 0.0)
+                && Clients.canOverload(pod, requireNonNullElse(problem.container(), ""));
+    }
+
+    /** Returns the limit that the fix raises; "" if there is none. */
+    private static String raisedLimit(Problem problem, SpecLimits limits) {
+        return problem.raise()
+                .filter(Raise::isLimit)
+                .map(raise -> limits.text(raise.isOfPod()))
+                .orElse("");
+    }
+
+    private static boolean hasNoRoom(Problem valued) {
+        return valued.steps().stream().anyMatch(each -> each instanceof Step.NoRoom || each instanceof Step.DoesNotFit);
+    }
+
+    private Harm ended(Trigger trigger, TerminationProblems.Judged judged, Problem valued) {
+        Termination end = judged.end();
+        Problem problem = judged.problem().toBuilder()
+                .container(Known.text(end.containerName()), null)
+                .build();
+        boolean isLeak = problem.id().equals(OomKilled.ID) && OomKilled.suspectsLeak(end);
+        SpecLimits limits =
+                cause(end).equals(OomCause.INNER_LIMIT.label()) ? SpecLimits.NONE : SpecLimits.of(problem, spec());
+        String limit = problem.id().equals(ProbeFailed.ID) ? raisedLimit(problem, limits) : limit(end);
+        String cause = switch (trigger.alert()) {
+            case POD_DOWN -> exitReason(end);
+            case RESTARTS_WHILE_THROTTLED ->
+                end.containers().stream().anyMatch(each -> each.overloaded() != null) ? AlertLabels.OVERLOADED : "";
+            default -> cause(end);
+        };
+        AlertLabels labels = labels(
+                trigger,
+                problem,
+                valued,
+                cause,
+                limit,
+                isLeak,
+                trigger.alert() == Alert.EVICTED ? NodeHarms.culprit(end) : null);
+        int severity = (int) Math.ceil(judged.severity());
+        int adjustment = OomScoreAdj.of(spec(), spec().container(end.container()), Math.max(1, nodeMemory));
+        return new Harm.Terminated(
+                trigger,
+                labels,
+                uid,
+                severity,
+                limits,
+                requireNonNull(end.id()),
+                end.time(),
+                hasNoRoom(valued),
+                LargestPart.of(end, adjustment),
+                evictedAboveRequest(end));
+    }
+
+    /** Only an eviction for memory has a shortage. */
+    private static Shortage.@Nullable Use evictedAboveRequest(Termination end) {
+        Shortage shortage = end.cause() == TerminationCause.EVICTED ? end.shortage() : null;
+        Shortage.Use victim = shortage == null ? null : shortage.victim();
+        return victim != null && victim.aboveRequest() > 0 ? victim : null;
+    }
+
+    /** The kubelet alternates between two reasons for a failed pull, which would give replicas two alerts. */
+    private String waitingReason(@Nullable String container) {
+        return Stream.ofNullable(pod)
+                .flatMap(each -> each.lifecycle().unready().stream())
+                .filter(each -> each.container().equals(container))
+                .flatMap(each -> Stream.ofNullable(each.waiting()))
+                .findFirst()
+                .orElse("")
+                .replace("ErrImagePull", "ImagePullBackOff");
+    }
+
+    private static String exitReason(Termination end) {
+        ContainerExit exit =
+                end.containers().isEmpty() ? null : end.containers().getFirst().exit();
+        return exit == null ? "" : (exit.reason() + " (exit code " + exit.code() + ")").strip();
+    }
+
+    private static String cause(Termination end) {
+        OomIncident oom = end.oom();
+        if (end.followsFailedResize()) {
+            return AlertLabels.FAILED_RESIZE;
+        }
+        if (end.isSuspectedOom()) {
+            return OomCause.UNKNOWN.label();
+        }
+        if (end.cause() == TerminationCause.OOM) {
+            return (oom == null ? OomCause.UNKNOWN : oom.cause()).label();
+        }
+        Lifecycle.Disruption disruption = end.disruption();
+        return disruption == null ? "" : requireNonNullElse(disruption.resource(), "");
+    }
+
+    /**
+     * Returns "" also if the pod has a lower limit by now, or after a failed resize. With the old limit, the rules would bring back the alert from
+     * before the resize, and its advice.
+     */
+    private String limit(Termination end) {
+        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
+        return oom != null && Value.isNumber(oom.limitBytes()) && changeOfLimit(end) == 0 && !end.followsFailedResize()
+                ? HumanUnits.limit(oom.limitBytes())
+                : "";
+    }
+
+    private AlertLabels labels(
+            Trigger trigger,
+            Problem problem,
+            Problem valued,
+            String cause,
+            String limit,
+            boolean isLeak,
+            @Nullable String culprit) {
+        Optional<String> raised =
+                problem.raise().filter(_ -> problem.raisesFirst()).map(Raise::setting);
+        // An alert has only the first choice of a fix.
+        Optional<Edit> edit = valued.edits().stream().findFirst().filter(each -> each.container() == null);
+        String setting = edit.map(Edit::field).or(() -> raised).orElse("");
+        String container = requireNonNullElse(problem.container(), "");
+        String killedAt = problem.id().equals(OomKilled.ID) ? limit : "";
+        return new AlertLabels(
+                trigger.alert().label(),
+                namespace,
+                name,
+                container,
+                problem.id(),
+                cause,
+                limit,
+                setting,
+                edit.map(Edit::to).orElse(""),
+                isLeak,
+                pod == null ? new Workload("Pod", name) : Owner.of(pod).workload(),
+                pod == null ? Map.of() : pod.info().labels(),
+                culprit,
+                mutedBy(trigger.alert()),
+                null,
+                FixLabels.of(
+                        valued,
+                        setting,
+                        spec().container(container).resources(),
+                        killedAt,
+                        pod != null && pod.lifecycle().container(container).hasExecProbe()));
+    }
+
+    private @Nullable String mutedBy(Alert alert) {
+        if (alert == Alert.NODE_OOM_VICTIM) {
+            return AlertLabels.NODE_ALERT;
+        }
+        return isExpectedOfBatch(alert) ? AlertLabels.BATCH : null;
+    }
+
+    /** True for the waits and the OOM loops of batch work. It is meant to use all the CPU that it gets, and its retries are no reason for a page. */
+    private boolean isExpectedOfBatch(Alert alert) {
+        if (pod == null || !pod.isBatch()) {
+            return false;
+        }
+        return switch (alert) {
+            case OOM_LOOP -> true;
+            case THROTTLED, CPU_CONTENTION -> Clients.of(pod) == Clients.NONE;
+            default -> false;
+        };
+    }
+}

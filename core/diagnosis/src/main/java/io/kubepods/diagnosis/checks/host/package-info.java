@@ -1,5 +1,0 @@
-/** Causes on the node, and the pods that make others suffer. */
-@NullMarked
-package io.kubepods.diagnosis.checks.host;
-
-import org.jspecify.annotations.NullMarked;

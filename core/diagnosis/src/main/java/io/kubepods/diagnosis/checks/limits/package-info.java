@@ -1,5 +1,0 @@
-/** Checks for the limits of open files, threads and /dev/shm. */
-@NullMarked
-package io.kubepods.diagnosis.checks.limits;
-
-import org.jspecify.annotations.NullMarked;

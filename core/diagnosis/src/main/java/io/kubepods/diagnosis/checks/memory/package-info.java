@@ -1,5 +1,0 @@
-/** Checks for a lack of memory. */
-@NullMarked
-package io.kubepods.diagnosis.checks.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checks of disk space. */
-@NullMarked
-package io.kubepods.diagnosis.checks.storage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,98 @@
+package io.kubepods.diagnosis.problems;
+
+import io.kubepods.model.kubelet.PodMemoryLimit;
+import io.kubepods.model.kubelet.Resource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A step that asks for more CPU or memory. A check rarely gives it a value, because that depends on the advice for the whole pod. {@link RaiseValues}
+ * adds one, and the plugin fits it to the workload.
+ *
+ * @param setting such as {@code limits.cpu} or {@code spec.resources.limits.cpu}
+ * @param edits that of the setting, and those that must rise with it; empty while no value is known
+ */
+public record Raise(String setting, When when, List<Edit> edits, Source source) implements Step {
+    private static final String OF_POD = "spec.resources.";
+
+    /** How the step relates to the steps before it. */
+    public enum When {
+        NOW,
+        /** The higher value only delays the harm. */
+        TO_GAIN_TIME,
+        /** Take this step if the previous one has not helped. */
+        IF_NOT_ENOUGH,
+        /** Take this step instead of the previous one, which reduces the use. */
+        IF_NEEDED,
+        /** It helps only if the program can use more CPUs. Its words also name replicas. */
+        IF_MORE_THREADS
+    }
+
+    /** Where its values come from. */
+    public enum Source {
+        NONE,
+        /** The agent will have advice after ten minutes. */
+        NOT_YET,
+        ESTIMATE,
+        ADVICE
+    }
+
+    public static Raise of(String setting) {
+        return new Raise(setting, When.NOW, List.of(), Source.NONE);
+    }
+
+    public static Raise limit(Resource resource) {
+        return of(resource.limitName);
+    }
+
+    public static Raise request(Resource resource) {
+        return of(resource.requestName);
+    }
+
+    public static Raise podLimit(Resource resource) {
+        return of(OF_POD + resource.limitName);
+    }
+
+    /** Raises the pod's memory limit. If that is the sum of the containers' limits, it has no field, so the step is only advice. */
+    public static Step podMemory(PodMemoryLimit limit, When when) {
+        return limit == PodMemoryLimit.POD_LEVEL
+                ? podLimit(Resource.MEMORY).when(when)
+                : new Advice(FixWords.lead(when) + " " + limit.setting() + ".");
+    }
+
+    public Raise when(When value) {
+        return new Raise(setting, value, edits, source);
+    }
+
+    public Raise with(List<Edit> values, Source from) {
+        List<Edit> ordered = values.stream()
+                .sorted(Comparator.comparing(each -> !each.field().equals(setting)))
+                .toList();
+        return new Raise(setting, when, ordered, from);
+    }
+
+    public Resource resource() {
+        return setting.endsWith(Problem.CPU) ? Resource.CPU : Resource.MEMORY;
+    }
+
+    /** Such as {@code limits.cpu}, also for a setting of the pod. */
+    public String shortSetting() {
+        return setting.replace(OF_POD, "");
+    }
+
+    public boolean isLimit() {
+        return setting.endsWith(resource().limitName);
+    }
+
+    public boolean isOfPod() {
+        return setting.startsWith(OF_POD);
+    }
+
+    /** The new value of the container's limit; empty if the step raises something else, or has no value. */
+    public Optional<Edit> ownLimit() {
+        return edits.stream()
+                .filter(each -> each.field().equals(resource().limitName))
+                .findFirst();
+    }
+}

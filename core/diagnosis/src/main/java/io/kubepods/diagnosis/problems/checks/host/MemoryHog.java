@@ -1,0 +1,139 @@
+package io.kubepods.diagnosis.problems.checks.host;
+
+import static io.kubepods.diagnosis.problems.HumanUnits.bytes;
+import static io.kubepods.diagnosis.problems.HumanUnits.limit;
+import static java.util.Objects.requireNonNullElse;
+
+import io.kubepods.diagnosis.problems.Blame;
+import io.kubepods.diagnosis.problems.BlameWords;
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.Edit;
+import io.kubepods.diagnosis.problems.TerminationProblems;
+import io.kubepods.diagnosis.problems.Facts;
+import io.kubepods.diagnosis.problems.FixWords;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
+import io.kubepods.termination.Shortage;
+import io.kubepods.termination.Termination;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodResources;
+import java.util.List;
+import java.util.Objects;
+
+public final class MemoryHog implements Check {
+    public static final String ID = Blame.MEMORY_HOG;
+
+    private static final long MIN_EXCESS_BYTES = 32 << 20;
+
+    /** The excess must be at least this share of the memory that all pods may use. */
+    private static final double MIN_SHARE = 0.05;
+
+    private static final String FIX =
+            "Raise its requests.memory to what it uses, so that the scheduler leaves room for it,"
+                    + " or find out what fills its memory.";
+
+    private static final String FIX_FOR_PEAK =
+            "Raise its requests.memory to that peak, so that the scheduler leaves room for it, or limit its memory.";
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                        ID,
+                        Scope.POD,
+                        "Other pods wait for memory, and this workload uses more than it requests. Its excess is larger than the excess of all other workloads combined. Page cache does not count. A pod is also reported for ten minutes if it has caused an eviction or a node's OOM, and used 50 % more than its request.",
+                        FIX)
+                .with(Trait.HARMS_NODE);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        Pod pod = facts.pod();
+        Long workingSet = facts.podCgroup().workingSetBytes();
+        if (pod == null || !facts.spec().isKnown() || workingSet == null) {
+            return Result.FINE;
+        }
+        long held = workingSet - requireNonNullElse(facts.podCgroup().activeFileBytes(), 0L);
+        long request = Math.max(0, PodResources.of(facts.spec()).requests().memoryBytes());
+        List<Termination> caused = facts.node().shortages().stream()
+                .filter(end -> end.time().isAfter(facts.time().minus(TerminationProblems.JUST_NOW)))
+                .filter(end -> !end.podUid().equals(pod.uid()) && isCausedBy(end, pod))
+                .toList();
+        Blame blame = facts.node().memoryBlame();
+        if (blame != null && blame.blames(pod)) {
+            return Result.of(makesOthersWait(
+                    holds(held, request, caused), blame, facts.node().memoryWords()));
+        }
+        if (!isFarAbove(held, request, facts.node())) {
+            return hasFreed(facts, workingSet, request, caused);
+        }
+        return caused.isEmpty() ? Result.FINE : Result.of(holds(held, request, caused));
+    }
+
+    private static Problem.Builder holds(long held, long request, List<Termination> caused) {
+        return Problem.titled("holds far more memory than it requests, and other pods lack it")
+                .severity(caused.isEmpty() ? 20 : 30)
+                .evidence("It holds " + withRequest(held, request))
+                .evidence(victims(caused))
+                .fix(FIX);
+    }
+
+    private static Problem.Builder makesOthersWait(Problem.Builder problem, Blame blame, BlameWords words) {
+        problem.evidence("Short of memory: " + words.waiting() + ".");
+        List<Edit> edits = blame.edits();
+        return edits.isEmpty()
+                ? problem
+                : problem.fix(
+                        "Look for a leak. "
+                                + FixWords.requestForCulprit(edits.getFirst().to() + " for its container "
+                                        + edits.getFirst().container()),
+                        edits);
+    }
+
+    private static Result hasFreed(Facts facts, long workingSet, long request, List<Termination> caused) {
+        long peak = caused.stream()
+                .mapToLong(end ->
+                        mainSuspect(end).workingSetBytes() / mainSuspect(end).replicas())
+                .max()
+                .orElse(0);
+        // A pod whose working set is still high has freed nothing. It is fine, because most of that memory is page
+        // cache.
+        if (workingSet > peak / 2 || !isFarAbove(peak, request, facts.node())) {
+            return Result.FINE;
+        }
+        return Result.of(Problem.titled("took far more memory than it requests, and other pods lacked it")
+                .severity(30)
+                .evidence("Its working set reached " + bytes(peak) + ". Now it has " + withRequest(workingSet, request))
+                .evidence(victims(caused))
+                .fix(FIX_FOR_PEAK));
+    }
+
+    private static String withRequest(long bytes, long request) {
+        return bytes(bytes) + " and requests " + (request == 0 ? "none" : limit(request)) + ".";
+    }
+
+    private static boolean isFarAbove(long bytes, long request, Facts.Node node) {
+        long excess = bytes - request;
+        return excess >= Math.max(MIN_EXCESS_BYTES, request / 2) && excess >= MIN_SHARE * memoryOfPods(node);
+    }
+
+    private static String victims(List<Termination> ends) {
+        List<String> names = ends.stream()
+                .map(end -> end.namespace() + "/" + end.pod())
+                .distinct()
+                .toList();
+        return names.isEmpty() ? "" : "Evicted or OOM-killed: " + Victims.listed(names) + ".";
+    }
+
+    private static long memoryOfPods(Facts.Node node) {
+        return requireNonNullElse(node.podsLimitBytes(), requireNonNullElse(node.totalBytes(), 0L));
+    }
+
+    private static boolean isCausedBy(Termination end, Pod pod) {
+        Shortage.Use culprit = Objects.requireNonNull(end.shortage()).culprit();
+        return culprit != null && culprit.includes(pod.namespace() + "/" + pod.name());
+    }
+
+    private static Shortage.Use mainSuspect(Termination end) {
+        return Objects.requireNonNull(end.shortage()).suspects().getFirst();
+    }
+}

@@ -1,0 +1,83 @@
+package io.kubepods.diagnosis.problems.checks.termination;
+
+import static io.kubepods.diagnosis.problems.HumanUnits.count;
+import static io.kubepods.diagnosis.problems.HumanUnits.duration;
+
+import io.kubepods.diagnosis.problems.Facts;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.model.kubelet.ContainerExit;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What the status and the kernel's counters say about the exit of one container. */
+final class ExitEvidence {
+
+    private static final Map<Integer, String> SIGNALS = Map.of(
+            129, "SIGHUP", 130, "SIGINT", 132, "SIGILL", 134, "SIGABRT", 135, "SIGBUS", 136, "SIGFPE", 137, "SIGKILL",
+            139, "SIGSEGV", 143, "SIGTERM");
+
+    private ExitEvidence() {}
+
+    /** Returns the container whose own end this is, if the cause is one of these; otherwise null. */
+    static @Nullable TerminatedContainer container(Facts facts, TerminationCause... causes) {
+        Termination end = Objects.requireNonNull(facts.end());
+        return List.of(causes).contains(end.cause()) && !end.containers().isEmpty()
+                ? end.containers().getFirst()
+                : null;
+    }
+
+    /** "with exit code 137 (SIGKILL)", or "" if the status has none. */
+    static String withCode(TerminatedContainer container) {
+        ContainerExit exit = container.exit();
+        return exit == null || exit.isLost() ? "" : " with " + code(exit);
+    }
+
+    static String code(ContainerExit exit) {
+        String signal = SIGNALS.get(exit.code());
+        return "exit code " + exit.code() + (signal == null ? "" : " (" + signal + ")");
+    }
+
+    static Problem.Builder add(Problem.Builder problem, Facts facts, TerminatedContainer container) {
+        Instant startedAt = container.startedAt();
+        if (startedAt != null && startedAt.isAfter(Instant.EPOCH)) {
+            problem.evidence("It had run for " + duration(Duration.between(startedAt, facts.time())) + ".");
+        }
+        ContainerExit exit = container.exit();
+        if (exit != null && ContainerExit.RESTART_ALL.equals(exit.ruleAction())) {
+            problem.evidence("Its restartPolicyRules restart all containers of the pod for this code.");
+        }
+        return exit == null || exit.isLost()
+                ? problem
+                : problem.evidence(kernel(Objects.requireNonNull(facts.end()), container, exit));
+    }
+
+    /** Compares the status with the kernel's counters. */
+    private static String kernel(Termination end, TerminatedContainer container, ContainerExit exit) {
+        OomIncident earlier = end.oom();
+        if (earlier != null) {
+            return (exit.isOomKilled() ? "Its status says OOMKilled, but it" : "It") + " had survived an OOM kill "
+                    + duration(Duration.between(earlier.time(), end.time())) + " before.";
+        }
+        if (exit.isOomKilled()) {
+            return "Its status says OOMKilled, but the OOM killer leaves exit code 137. It may have killed another process of the container earlier.";
+        }
+        if (end.cause() != TerminationCause.KILLED) {
+            return "";
+        }
+        Long kills = container.earlierOomKills();
+        if (kills != null) {
+            return "The kernel counted at least " + count(kills, "OOM kill") + " before the agent started.";
+        }
+        return container.watched()
+                ? "The kernel counted no OOM kill."
+                : "Its status shows no OOM kill; the agent was not running then.";
+    }
+}

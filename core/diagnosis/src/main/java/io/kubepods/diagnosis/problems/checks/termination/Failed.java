@@ -1,0 +1,72 @@
+package io.kubepods.diagnosis.problems.checks.termination;
+
+import io.kubepods.diagnosis.problems.Check;
+import io.kubepods.diagnosis.problems.TerminationProblems;
+import io.kubepods.diagnosis.problems.Facts;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Trait;
+import io.kubepods.diagnosis.problems.Trigger;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.measure.history.Growth;
+import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.kubelet.ContainerExit;
+import io.kubepods.model.runtime.Heap;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+public final class Failed implements Check {
+    public static final String ID = "error";
+
+    static final int SEVERITY = 80;
+
+    /** We assume that V8 gives its heap half of the memory limit, but at most this much. */
+    private static final long LARGE_HEAP = 2L << 30;
+
+    /** A heap can fill between the samples of a shorter history. */
+    private static final int LEAST_SECONDS = 10;
+
+    @Override
+    public Kind kind() {
+        return new Kind(
+                        ID,
+                        Scope.END,
+                        "The program exited with an error, or crashed.",
+                        "Fix the error in its last log. If a rollout has caused it, go back to the last healthy revision.")
+                .with(Trait.IN_LAST_LOG, Trait.OF_PROGRAM)
+                .alerts(Trigger.CRASH_LOOP);
+    }
+
+    @Override
+    public Result run(Facts facts) {
+        TerminatedContainer container = ExitEvidence.container(facts, TerminationCause.ERROR);
+        if (container == null) {
+            return Result.FINE;
+        }
+        Problem.Builder problem = Problem.titled("failed" + ExitEvidence.withCode(container))
+                .severity(SEVERITY)
+                .fix("Read its log.");
+        if (ProbeFailed.mayExplainError(container, TerminationProblems.before(Objects.requireNonNull(facts.end())))) {
+            problem.suspicion("It was slow, so a probe may have failed. Only the pod's Events can prove that.");
+        }
+        ContainerExit exit = container.exit();
+        if (exit != null) {
+            ExitCodes.explain(
+                    problem,
+                    exit.code(),
+                    facts.measured().runtimeOrUnknown().name(),
+                    mayHaveFilledHeap(container.memory(), facts.measured()));
+        }
+        return Result.of(LimitEvidence.add(ExitEvidence.add(problem, facts, container), facts));
+    }
+
+    private static @Nullable Boolean mayHaveFilledHeap(@Nullable Growth memory, Measurements measured) {
+        Heap heap = measured.runtimeOrUnknown().heap();
+        long limit = Objects.requireNonNullElse(measured.memory().limitBytes(), Long.MAX_VALUE);
+        long size = heap == null ? Math.min(limit / 2, LARGE_HEAP) : heap.bytes();
+        if (memory != null && memory.toBytes() >= size / 2) {
+            return true;
+        }
+        return (memory == null || memory.seconds() < LEAST_SECONDS) ? null : false;
+    }
+}

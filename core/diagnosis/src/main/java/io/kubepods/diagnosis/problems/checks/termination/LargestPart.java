@@ -1,0 +1,62 @@
+package io.kubepods.diagnosis.problems.checks.termination;
+
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.log.OomKill;
+import io.kubepods.oom.log.OomMemory;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.linux.procfs.InitProcess;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The largest part of the memory at an OOM kill, if that was not the killed process.
+ *
+ * @param processes the least number of other processes that held it; null if it is unknown, and for {@link Kind#SHMEM}
+ */
+public record LargestPart(Kind kind, long bytes, @Nullable Long processes) {
+    public enum Kind {
+        /** Files in tmpfs, and shared memory. */
+        SHMEM,
+        /** They held more than half of the memory. */
+        OTHER_PROCESSES
+    }
+
+    /** @param adjustment the oom_score_adj with which the container has started */
+    public static @Nullable LargestPart of(Termination end, int adjustment) {
+        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
+        if (oom == null || !OomParts.isAtOwnLimit(oom) || mayBeInGvisor(oom)) {
+            return null;
+        }
+        OomKill victim = oom.victim();
+        OomMemory memory = victim == null ? null : victim.memory();
+        long usage = memory == null || memory.usage() <= 0 ? oom.limitBytes() : memory.usage();
+        long anon = memory == null ? 0 : Math.max(0, memory.anon());
+        long shmem = OomParts.shmem(end, memory);
+        long others = OomParts.ofOtherProcesses(oom);
+        if (victim != null && others > usage / 2) {
+            long count = leastProcesses(others, victim, adjustment, oom.limitBytes());
+            return new LargestPart(Kind.OTHER_PROCESSES, others, count < 2 ? null : count);
+        }
+        boolean isLargest = shmem > Math.max(Math.max(others, anon - others), usage - anon - shmem);
+        return isLargest && !OomParts.isMapped(shmem, victim) ? new LargestPart(Kind.SHMEM, shmem, null) : null;
+    }
+
+    /** All memory of gVisor counts as shared. Its kills are in the pod's sandbox, which is no container. */
+    private static boolean mayBeInGvisor(OomIncident oom) {
+        OomKill victim = oom.victim();
+        return oom.container().isEmpty() || (victim != null && InitProcess.isOfGvisor(victim.command()));
+    }
+
+    /**
+     * The kernel kills the largest process, so no other one held more. But each point by which the victim has raised its oom_score_adj counts as a
+     * thousandth of the limit (oom_badness of mm/oom_kill.c).
+     */
+    private static long leastProcesses(long bytes, OomKill victim, int adjustment, long limit) {
+        long raised = Math.max(adjustment, victim.oomScoreAdj()) - adjustment;
+        double largest = victim.anonRss()
+                + Math.max(0, victim.fileRss())
+                + Math.max(0, victim.shmemRss())
+                + raised * (limit / 1_000.0);
+        return largest > 0 ? Math.round(bytes / largest) : 0;
+    }
+}

@@ -1,0 +1,191 @@
+package io.kubepods.diagnosis.readers;
+
+import io.kubepods.linux.cgroup.Value;
+import java.util.Arrays;
+
+/** What held one container back in the last minutes: how much each of a few counters rose. */
+final class Waits {
+    public enum Counter {
+        /** Microseconds in which all its tasks waited. */
+        MEMORY_WAIT,
+        IO_WAIT,
+        /** How often a charge of memory found memory.max reached. */
+        OWN_LIMIT,
+        POD_LIMIT,
+        SLICE_LIMIT,
+        /** Hits of a limit that the container has set on a cgroup inside it. */
+        INNER_LIMIT,
+        /** How often it or its pod was above memory.high. */
+        HIGH,
+        /** In bytes. */
+        RECLAIMED,
+        /** Even a single read of a file counts, if the kernel has just dropped that file from the cache. */
+        REFAULTED,
+        SWAPPED_IN
+    }
+
+    /** A container that has just started and has waited less is not held back yet, however large the share is. */
+    private static final double MIN_YOUNG_WAIT_SECONDS = 6;
+
+    private final long[] last = new long[Counter.values().length];
+    private final Window minute = new Window(60, 0);
+    private final Window fiveMinutes = new Window(300, 55);
+    private final LastShortage lastShortage = new LastShortage();
+    private final boolean isSeenFromBirth;
+    private boolean hasBegun;
+    private long lastTime;
+
+    /** The container's memory in the last interval in which it was short of it. */
+    public static final class LastShortage {
+        public long usageBytes = Value.ABSENT;
+        public long cacheBytes = Value.ABSENT;
+        public long limitBytes = Value.ABSENT;
+        public long podLimitBytes = Value.ABSENT;
+        public long highBytes = Value.ABSENT;
+
+        public void record(long usage, long cache, long limit, long podLimit, long high) {
+            usageBytes = usage;
+            cacheBytes = cache;
+            limitBytes = limit;
+            podLimitBytes = podLimit;
+            highBytes = high;
+        }
+    }
+
+    /** The rises in a ring of six slots. */
+    public final class Window {
+        private static final int COUNTERS = Counter.values().length;
+        private static final int SLOTS = 6;
+        private static final float[] NO_RISES = new float[SLOTS * COUNTERS];
+        /** Ticks are never exactly on time. */
+        private static final int TOLERANCE_SECONDS = 5;
+
+        private final int lengthSeconds;
+        private final int minSlotSeconds;
+        private final float[] seconds = new float[SLOTS];
+        /** Most containers never wait. */
+        private float[] rises = NO_RISES;
+
+        private int newest;
+
+        private Window(int lengthSeconds, int minSlotSeconds) {
+            this.lengthSeconds = lengthSeconds;
+            this.minSlotSeconds = minSlotSeconds;
+        }
+
+        private void next(float elapsedSeconds) {
+            if (seconds[newest] >= minSlotSeconds) {
+                newest = (newest + 1) % SLOTS;
+                seconds[newest] = 0;
+                if (hasRisen()) {
+                    Arrays.fill(rises, newest * COUNTERS, (newest + 1) * COUNTERS, 0);
+                }
+            }
+            seconds[newest] += elapsedSeconds;
+        }
+
+        @SuppressWarnings("ReferenceEquality") // NO_RISES is shared
+        private boolean hasRisen() {
+            return rises != NO_RISES;
+        }
+
+        private void add(Counter counter, long rise) {
+            rises = hasRisen() ? rises : NO_RISES.clone();
+            rises[newest * COUNTERS + counter.ordinal()] += (float) rise;
+        }
+
+        /** The time that the sums cover; 0 before the end of the first interval. */
+        public double seconds() {
+            double covered = 0;
+            for (int age = 0; age < SLOTS && !isFull(covered); age++) {
+                covered += seconds[slot(age)];
+            }
+            return covered;
+        }
+
+        public long sum(Counter counter) {
+            double covered = 0;
+            double sum = 0;
+            for (int age = 0; age < SLOTS && !isFull(covered); age++) {
+                covered += seconds[slot(age)];
+                sum += rises[slot(age) * COUNTERS + counter.ordinal()];
+            }
+            return Math.round(sum);
+        }
+
+        /** The share of the time in which all tasks waited, from 0 to 1; NaN if unknown. */
+        public double share(Counter wait) {
+            double covered = seconds();
+            if (covered == 0 || last[wait.ordinal()] == Value.ABSENT) {
+                return Double.NaN;
+            }
+            double waited = sum(wait) / 1e6;
+            boolean isShortWaitAtStart = isSeenFromBirth && !isFull(covered) && waited < MIN_YOUNG_WAIT_SECONDS;
+            return Math.min(1, waited / (isShortWaitAtStart ? lengthSeconds : covered));
+        }
+
+        private boolean isFull(double coveredSeconds) {
+            return coveredSeconds >= lengthSeconds - TOLERANCE_SECONDS;
+        }
+
+        private int slot(int age) {
+            return Math.floorMod(newest - age, SLOTS);
+        }
+    }
+
+    /** @param now for a container that is seen from its birth, the time at which all its counters were 0 */
+    public Waits(boolean isSeenFromBirth, long now) {
+        this.isSeenFromBirth = isSeenFromBirth;
+        hasBegun = isSeenFromBirth;
+        lastTime = now;
+        Arrays.fill(last, isSeenFromBirth ? 0 : Value.ABSENT);
+    }
+
+    /** False before the end of the first interval. */
+    public boolean hasHistory() {
+        return minute.seconds() > 0;
+    }
+
+    public LastShortage lastShortage() {
+        return lastShortage;
+    }
+
+    public Window minute() {
+        return minute;
+    }
+
+    /** The time that an alert looks at. */
+    public Window fiveMinutes() {
+        return fiveMinutes;
+    }
+
+    /** Sets the value that the counter had at the container's birth. */
+    public void start(Counter counter, long value) {
+        last[counter.ordinal()] = value;
+    }
+
+    /** Begins to record the interval that ends now. */
+    public void next(long now) {
+        float elapsed = hasBegun ? (now - lastTime) / 1e9f : 0;
+        minute.next(elapsed);
+        fiveMinutes.next(elapsed);
+        hasBegun = true;
+        lastTime = now;
+    }
+
+    /**
+     * Records a counter's value, and returns how much it has risen.
+     *
+     * @param value {@link Value#ABSENT} if it is unknown. Then the next value is not compared with an earlier one.
+     */
+    public long set(Counter counter, long value) {
+        long before = last[counter.ordinal()];
+        long rise = before == Value.ABSENT || value < before ? 0 : value - before;
+        last[counter.ordinal()] = value;
+        if (rise > 0) {
+            minute.add(counter, rise);
+            fiveMinutes.add(counter, rise);
+        }
+        return rise;
+    }
+}

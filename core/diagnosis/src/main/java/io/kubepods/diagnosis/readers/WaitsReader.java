@@ -1,0 +1,286 @@
+package io.kubepods.diagnosis.readers;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.CgroupName;
+import io.kubepods.linux.cgroup.CgroupReader;
+import io.kubepods.linux.cgroup.CgroupSample;
+import io.kubepods.linux.cgroup.CpuStat;
+import io.kubepods.linux.cgroup.MemoryEvents;
+import io.kubepods.linux.cgroup.MemoryStat;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.linux.kernel.PosixFiles;
+import io.kubepods.linux.kernel.Recheck;
+import io.kubepods.measure.node.ContainerState;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.readers.MemoryReader;
+import io.kubepods.measure.readers.PodFiles;
+import io.kubepods.diagnosis.readers.Waits.Counter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Updates the {@link Waits} of all containers every ten seconds. A pressure file is read only if the container has run and its slice has
+ * waited. memory.stat is read only if the container has waited for memory or has reached a limit.
+ */
+final class WaitsReader {
+    /** Slightly less than ten seconds, because ticks are never exactly on time. */
+    private static final long INTERVAL_NANOS = 9_500_000_000L;
+
+    /**
+     * A slice's pressure is an average of its busy CPUs (collect_percpu_times of kernel/sched/psi.c). With 50 of them, a container's wait of
+     * a second adds only this much. After a smaller rise, its containers are read within a minute.
+     */
+    private static final long MIN_SLICE_WAIT_MICROS = 20_000;
+
+    /** 1 % of an interval. */
+    private static final long MIN_MEMORY_WAIT_MICROS = 100_000;
+
+    private static final double SOME_IO_WAIT = 0.05;
+
+    private static final CgroupFile[] MEMORY_PRESSURE = {CgroupFile.MEMORY_PRESSURE};
+    private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
+    private static final CgroupFile[] LOCAL_EVENTS = {CgroupFile.MEMORY_EVENTS_LOCAL};
+    private static final CgroupFile[] LIMITS = {CgroupFile.MEMORY_MAX, CgroupFile.MEMORY_HIGH};
+
+    private final NodeModel model;
+    private final CgroupReader reader;
+    private final MemoryReader memories;
+    private final long pageSize = PosixFiles.pageSize();
+    private final CgroupSample own = new CgroupSample();
+    private final List<Slice> slices = new ArrayList<>();
+    private final List<Track> tracks = new ArrayList<>();
+    private boolean hasBegun;
+    private long now;
+
+    /** The counters of a slice. Its hits include those of the slices above, whose limits hold for it too. */
+    private static final class Slice {
+        final Cgroup cgroup;
+        private long memoryWait;
+        private long ioWait;
+        private long hits;
+
+        Slice(Cgroup cgroup) {
+            this.cgroup = cgroup;
+        }
+    }
+
+    /** The last read of one pressure file of a container. */
+    private static final class LastRead {
+        private boolean exists;
+        private long time;
+        private long someMicros;
+        private long ofSlice;
+        private long usageMicros;
+        private boolean hadRisen;
+
+        boolean isDue(long now, long sliceMicros, long usage) {
+            long age = now - time;
+            if (!exists || age >= Recheck.FIVE_MINUTES) {
+                return true;
+            }
+            // A task must run before it can begin to wait.
+            boolean mayWait = someMicros != Value.ABSENT && (usage != usageMicros || hadRisen);
+            if (sliceMicros == Value.ABSENT) {
+                return mayWait;
+            }
+            long rise = sliceMicros - ofSlice;
+            return mayWait && rise != 0 && (rise >= MIN_SLICE_WAIT_MICROS || age >= Recheck.MINUTE);
+        }
+
+        void record(long now, long some, long sliceMicros, long usage) {
+            hadRisen = some > someMicros;
+            exists = true;
+            time = now;
+            someMicros = some;
+            ofSlice = sliceMicros;
+            usageMicros = usage;
+        }
+    }
+
+    /** This reader's notes about one container. */
+    private record Track(ContainerState container, Waits waits, LastRead memory, LastRead io) {}
+
+    WaitsReader(NodeModel model, CgroupReader reader, MemoryReader memories) {
+        this.model = model;
+        this.reader = reader;
+        this.memories = memories;
+    }
+
+    /** @param lastTick the container was created after it, if it is seen from its birth */
+    void add(ContainerDiagnostics observed, long lastTick) {
+        ContainerState container = observed.container();
+        Cgroup pod = container.pod().cgroup();
+        boolean isNew = hasBegun && container.cgroup().isSeenFromBirth();
+        Waits waits = new Waits(isNew, lastTick);
+        if (isNew) { // what its pod and its slice have counted so far is not its own
+            Slice slice = sliceOf(container);
+            if (pod != null && pod.sample().limitHits() > 0) {
+                reader.read(pod, LOCAL_EVENTS, lastTick);
+            }
+            waits.start(Counter.POD_LIMIT, Reclaims.localEvents(pod, MemoryEvents.MAX));
+            waits.start(Counter.HIGH, Reclaims.localEvents(pod, MemoryEvents.HIGH));
+            waits.start(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : readHits(slice.cgroup, lastTick));
+        }
+        observed.waits = waits;
+        tracks.add(new Track(container, waits, new LastRead(), new LastRead()));
+    }
+
+    void remove(Cgroup cgroup) {
+        tracks.removeIf(track -> track.container.cgroup() == cgroup);
+    }
+
+    /** Call after memory.events was read. Returns true if an interval has ended. */
+    boolean tick(long time) {
+        if (hasBegun && time - now < INTERVAL_NANOS) {
+            return false;
+        }
+        hasBegun = true;
+        now = time;
+        readSlices();
+        for (int i = 0; i < tracks.size(); i++) {
+            Track track = tracks.get(i);
+            if (!track.container.isSandbox()) {
+                read(track);
+            }
+        }
+        return true;
+    }
+
+    /** Checks use the kernel's own average for a container that was just found. */
+    void readWithoutHistory(ContainerDiagnostics observed, long time) {
+        if (!observed.container().isSandbox() && !observed.waits.hasHistory()) {
+            reader.read(observed.container().cgroup(), IO_PRESSURE, time);
+        }
+    }
+
+    /** True if a container has waited for I/O in more than half of the time that makes it a problem. */
+    boolean doesAnyWaitForIo() {
+        for (int i = 0; i < tracks.size(); i++) {
+            if (tracks.get(i).waits.minute().share(Counter.IO_WAIT) >= SOME_IO_WAIT) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void readSlices() {
+        List<Cgroup> all = model.slices();
+        while (slices.size() > all.size()) {
+            slices.removeLast();
+        }
+        for (int i = 0; i < all.size(); i++) {
+            Cgroup cgroup = all.get(i);
+            if (i == slices.size()) {
+                slices.add(new Slice(cgroup));
+            } else if (slices.get(i).cgroup != cgroup) {
+                slices.set(i, new Slice(cgroup));
+            }
+            Slice slice = slices.get(i);
+            slice.memoryWait = readSome(cgroup, MEMORY_PRESSURE);
+            slice.ioWait = readSome(cgroup, IO_PRESSURE);
+            slice.hits = readHits(cgroup, now);
+        }
+    }
+
+    private long readHits(Cgroup slice, long time) {
+        reader.read(slice, LOCAL_EVENTS, time);
+        Cgroup above = slice.role() == CgroupName.Role.QOS ? slice.parent() : null;
+        return Reclaims.localEvents(slice, MemoryEvents.MAX) + (above == null ? 0 : readHits(above, time));
+    }
+
+    private long readSome(Cgroup cgroup, CgroupFile[] pressure) {
+        reader.readInto(own, cgroup, pressure, now);
+        return own.pressure(pressure[0]).someMicros();
+    }
+
+    /** Returns null if the runtime has put the container outside the kubelet's tree. */
+    private @Nullable Slice sliceOf(ContainerState container) {
+        Cgroup pod = container.cgroup().parent();
+        for (int i = 0; pod != null && i < slices.size(); i++) {
+            if (slices.get(i).cgroup == pod.parent()) {
+                return slices.get(i);
+            }
+        }
+        return null;
+    }
+
+    private void read(Track track) {
+        ContainerState container = track.container;
+        Waits waits = track.waits;
+        Cgroup cgroup = container.cgroup();
+        Slice slice = sliceOf(container);
+        waits.next(now);
+        if (mayHaveWaited(cgroup, track.io, slice == null ? Value.ABSENT : slice.ioWait, IO_PRESSURE)) {
+            waits.set(Counter.IO_WAIT, own.pressure(CgroupFile.IO_PRESSURE).fullMicros());
+        }
+        long waited = 0;
+        if (mayHaveWaited(cgroup, track.memory, slice == null ? Value.ABSENT : slice.memoryWait, MEMORY_PRESSURE)) {
+            waited = waits.set(
+                    Counter.MEMORY_WAIT,
+                    own.pressure(CgroupFile.MEMORY_PRESSURE).fullMicros());
+        }
+        waits.set(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : slice.hits);
+        if (recordHits(container, waits) > 0 || waited >= MIN_MEMORY_WAIT_MICROS) {
+            readMemory(container, waits);
+        } else {
+            waits.set(Counter.RECLAIMED, Value.ABSENT);
+            waits.set(Counter.REFAULTED, Value.ABSENT);
+            waits.set(Counter.SWAPPED_IN, Value.ABSENT);
+        }
+    }
+
+    /** Reads the pressure file into {@link #own} if it may have changed, and returns true then. */
+    private boolean mayHaveWaited(Cgroup cgroup, LastRead last, long ofSlice, CgroupFile[] pressure) {
+        long usage = cgroup.sample().cpuStat(CpuStat.USAGE_USEC);
+        if (!last.isDue(now, ofSlice, usage)) {
+            return false;
+        }
+        last.record(now, readSome(cgroup, pressure), ofSlice, usage);
+        return true;
+    }
+
+    /** Returns how often the container or its pod has reached a limit in this interval. */
+    private long recordHits(ContainerState container, Waits waits) {
+        Cgroup pod = container.pod().cgroup();
+        CgroupSample sample = container.cgroup().sample();
+        if (pod != null && pod.sample().limitHits() > 0) {
+            reader.readLocalEvents(pod, now);
+        }
+        long all = Math.max(0, sample.memoryEvents(MemoryEvents.MAX));
+        if (all > 0) {
+            reader.readLocalEvents(container.cgroup(), now);
+            if (container.inner() != null) {
+                reader.readLocalEvents(container.inner(), now);
+            }
+        }
+        long ofItsOwn = Math.max(0, container.localEvents(MemoryEvents.MAX));
+        long high = Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + Reclaims.localEvents(pod, MemoryEvents.HIGH);
+        return waits.set(Counter.OWN_LIMIT, ofItsOwn)
+                + waits.set(Counter.INNER_LIMIT, Math.max(0, all - ofItsOwn))
+                + waits.set(Counter.POD_LIMIT, Reclaims.localEvents(pod, MemoryEvents.MAX))
+                + waits.set(Counter.HIGH, high);
+    }
+
+    private void readMemory(ContainerState container, Waits waits) {
+        if (!memories.readInto(own, container, now)) {
+            return;
+        }
+        waits.set(Counter.RECLAIMED, bytes(MemoryStat.PGSTEAL));
+        waits.set(Counter.REFAULTED, bytes(MemoryStat.WORKINGSET_REFAULT_FILE) + bytes(MemoryStat.WORKINGSET_REFAULT));
+        waits.set(Counter.SWAPPED_IN, bytes(MemoryStat.WORKINGSET_REFAULT_ANON));
+        PodFiles.read(reader, container.pod(), LIMITS, now);
+        Waits.LastShortage shortage = waits.lastShortage();
+        shortage.record(
+                own.single(CgroupFile.MEMORY_CURRENT),
+                Reclaims.cache(own),
+                container.limit(CgroupFile.MEMORY_MAX),
+                Reclaims.podLimit(container, CgroupFile.MEMORY_MAX),
+                Reclaims.high(container));
+    }
+
+    private long bytes(MemoryStat pages) {
+        return pageSize * Math.max(0, own.memoryStat(pages));
+    }
+}

@@ -1,0 +1,40 @@
+package io.kubepods.diagnosis.report;
+
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.oom.OomCause;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.Shortage;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.model.Code;
+import io.kubepods.model.Gap;
+import io.kubepods.model.kubelet.Lifecycle;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest abnormal ends, newest first. {@link Termination} describes the values.
+ *
+ * @param dropped whose ends are missing, because there were too many
+ */
+public record TerminationReport(List<Entry> terminations, List<Gap> dropped) {
+    /**
+     * @param sentence the problem in one line, without a suspicion
+     * @param problems one, with those from just before the end in it
+     */
+    public record Entry(
+            Instant time,
+            @Nullable String namespace,
+            @Nullable String pod,
+            @Nullable String podUid,
+            Code<TerminationCause> cause,
+            @Nullable Code<OomCause> oomCause,
+            List<TerminatedContainer> containers,
+            Lifecycle.@Nullable Disruption disruption,
+            @Nullable Shortage shortage,
+            String sentence,
+            @Nullable String suspicion,
+            List<Problem> problems)
+            implements PodName {}
+}

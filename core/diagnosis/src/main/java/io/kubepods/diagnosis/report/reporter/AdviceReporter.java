@@ -1,0 +1,266 @@
+package io.kubepods.diagnosis.report.reporter;
+
+import io.kubepods.diagnosis.problems.Diagnosis;
+import io.kubepods.diagnosis.problems.Edit;
+import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Raise;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.NodeState;
+import io.kubepods.model.Code;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.Resource;
+import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.readers.ContainerDiagnostics;
+import io.kubepods.diagnosis.report.AdviceReport;
+import io.kubepods.diagnosis.report.ContainerReport;
+import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.sizing.PodRecommendation;
+import io.kubepods.diagnosis.sizing.Recommendation;
+import io.kubepods.diagnosis.sizing.ResourceSetting;
+import io.kubepods.diagnosis.sizing.SideEffect;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the {@link AdviceReport}. */
+public final class AdviceReporter {
+    private static final double MILLIS = 1e3;
+
+    private record Row(String namespace, String pod, Recommendation advice, List<Problem> problems) {
+        String name() {
+            return namespace + "/" + pod + "/" + advice.container();
+        }
+    }
+
+    private AdviceReporter() {}
+
+    /** @param isWanted chooses the namespaces to report */
+    public static AdviceReport report(
+            NodeModel model, List<PodRecommendation> allPods, NodeReport diagnosed, Predicate<String> isWanted) {
+        List<PodRecommendation> pods =
+                allPods.stream().filter(pod -> isWanted.test(pod.namespace())).toList();
+        Map<String, Row> rows = new HashMap<>();
+        pods.stream()
+                .flatMap(pod ->
+                        pod.containers().stream().map(each -> new Row(pod.namespace(), pod.pod(), each, List.of())))
+                .filter(each -> !each.advice.isOfShortRuns())
+                .forEach(row -> rows.put(row.name(), row));
+        Set<String> advised = new HashSet<>(rows.keySet());
+        Map<String, PodSpec> specs = new HashMap<>();
+        model.pods().forEach(pod -> specs.put(pod.toString(), pod.spec()));
+        for (ContainerReport container : diagnosed.containers()) {
+            Set<Resource> lacking = lacking(container.problems());
+            if (!lacking.isEmpty() && isWanted.test(container.namespace())) {
+                // Adds a row even without a recommendation. Otherwise a plugin would lower the value because of earlier
+                // days.
+                String pod = container.namespace() + "/" + container.pod();
+                String name = pod + "/" + container.container();
+                Row row = rows.get(name);
+                PodSpec spec = specs.getOrDefault(pod, PodSpec.NONE);
+                Recommendation advice = row == null
+                        ? Recommendation.unobserved(
+                                container.container(),
+                                spec.container(container.container()).resources())
+                        : row.advice;
+                rows.put(
+                        name,
+                        new Row(
+                                container.namespace(),
+                                container.pod(),
+                                advice.withProblems(lacking),
+                                container.problems()));
+            }
+        }
+        List<Row> all = rows.values().stream()
+                .sorted(Comparator.comparingDouble((Row each) -> -each.advice.risk())
+                        .thenComparingDouble(each -> -each.advice.savings())
+                        .thenComparing(Row::name))
+                .toList();
+
+        all.stream()
+                .filter(row -> hasRaise(settings(row.advice, row.problems)))
+                .forEach(row -> advised.add(row.name()));
+        long unobserved = model.shownContainers().stream()
+                .filter(container -> isWanted.test(container.pod().namespace()))
+                .filter(container ->
+                        !ContainerDiagnostics.of(container).usage().isEnough() && !advised.contains(container.toString()))
+                .count();
+        List<PodRecommendation> running = pods.stream()
+                .filter(pod -> specs.containsKey(pod.namespace() + "/" + pod.pod()))
+                .toList();
+        NodeState node = model.node();
+        return new AdviceReport(
+                all.stream()
+                                .mapToLong(each -> each.advice.surplus().cpuMillis())
+                                .sum()
+                        / MILLIS,
+                all.stream()
+                        .mapToLong(each -> each.advice.surplus().memoryBytes())
+                        .sum(),
+                unobserved,
+                new AdviceReport.Shares(share(node, running, Resource.CPU), share(node, running, Resource.MEMORY)),
+                all.stream().map(AdviceReporter::container).toList());
+    }
+
+    private static Set<Resource> lacking(List<Problem> problems) {
+        return Stream.of(Resource.values())
+                .filter(resource -> problems.stream()
+                        .anyMatch(each -> Code.of(resource).text().equals(each.resource())))
+                .collect(Collectors.toSet());
+    }
+
+    private static AdviceReport.@Nullable Share share(NodeState node, List<PodRecommendation> pods, Resource resource) {
+        long allocatable = resource.in(node.status().allocatable());
+        long requested = resource.in(node.totals().requests());
+        long added =
+                pods.stream().mapToLong(pod -> resource.in(pod.addedRequests())).sum();
+        return requested == Quantities.ABSENT || allocatable <= 0
+                ? null
+                : new AdviceReport.Share((double) requested / allocatable, (double) (requested + added) / allocatable);
+    }
+
+    private static AdviceReport.Container container(Row row) {
+        Recommendation advice = row.advice;
+        return new AdviceReport.Container(
+                row.namespace,
+                row.pod,
+                advice.container(),
+                minutes(advice),
+                advice.savings(),
+                settings(advice, row.problems),
+                podSettings(advice),
+                Stream.concat(
+                                row.problems.stream().flatMap(AdviceReporter::optionNote),
+                                advice.notes().stream().map(AdviceSentences::of))
+                        .distinct()
+                        .toList());
+    }
+
+    /** Names the limit, because the plugin may choose another one. */
+    private static Stream<String> optionNote(Problem problem) {
+        return problem
+                .addedOption()
+                .flatMap(option -> problem.raise()
+                        .flatMap(Raise::ownLimit)
+                        .map(limit ->
+                                "With " + limit.field() + " of " + limit.to() + ", also set " + option.to() + "."))
+                .stream();
+    }
+
+    /** The recommended resources for a pod's page. A container that was not observed yet has them if its fix has a value. */
+    static List<PodReport.Recommended> recommended(List<Recommendation> measured, PodSpec spec, Diagnosis ofPod) {
+        Stream<PodReport.Recommended> ofFixes = spec.allContainers()
+                .filter(container ->
+                        measured.stream().noneMatch(each -> each.container().equals(container.name())))
+                .map(container ->
+                        recommended(Recommendation.unobserved(container.name(), container.resources()), ofPod))
+                .filter(each -> hasRaise(each.settings()));
+        return Stream.concat(measured.stream().map(each -> recommended(each, ofPod)), ofFixes)
+                .toList();
+    }
+
+    private static boolean hasRaise(List<AdviceReport.Setting> settings) {
+        return settings.stream().anyMatch(each -> each.is(ResourceSetting.Change.RAISE));
+    }
+
+    private static PodReport.Recommended recommended(Recommendation measured, Diagnosis ofPod) {
+        List<Problem> problems = ofPod.about(measured.container()).problems();
+        Recommendation advice = measured.withProblems(lacking(problems));
+        List<SideEffect> notes = Stream.concat(
+                        advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream())
+                .toList();
+        return new PodReport.Recommended(
+                advice.container(),
+                minutes(advice),
+                settings(advice, problems).stream()
+                        .map(each -> besideFix(each, problems))
+                        .toList(),
+                podSettings(advice),
+                notes.stream().map(AdviceSentences::of).toList());
+    }
+
+    /** Marks a raise as optional if the fixes change only other settings of its resource. The YAML then has the same changes as the fixes. */
+    private static AdviceReport.Setting besideFix(AdviceReport.Setting setting, List<Problem> problems) {
+        String resource = setting.setting().substring(setting.setting().lastIndexOf('.'));
+        List<String> fixed = problems.stream()
+                .flatMap(problem -> problem.edits().stream())
+                .map(Edit::field)
+                .filter(field -> field.endsWith(resource))
+                .toList();
+        if (!setting.is(ResourceSetting.Change.RAISE) || fixed.isEmpty() || fixed.contains(setting.setting())) {
+            return setting;
+        }
+        Basis reason = new Basis(Basis.Kind.BESIDE_FIX);
+        return new AdviceReport.Setting(
+                setting.setting(),
+                setting.now(),
+                setting.recommended(),
+                setting.need(),
+                setting.change(),
+                AdviceSentences.of(reason),
+                Code.of(reason.kind()));
+    }
+
+    /** Shows the value of a problem's fix, if the recommendation has none. */
+    private static AdviceReport.Setting withEstimate(AdviceReport.Setting setting, List<Problem> problems) {
+        Basis reason = Basis.step(Basis.Kind.RAISED_WITH_PROBLEM);
+        return problems.stream()
+                .filter(Problem::raisesFirst)
+                .flatMap(problem -> problem.edits().stream())
+                .filter(edit ->
+                        edit.field().equals(setting.setting()) && !edit.to().equals(setting.recommended()))
+                .findFirst()
+                .map(edit -> new AdviceReport.Setting(
+                        setting.setting(),
+                        setting.now(),
+                        edit.to(),
+                        setting.need() == null ? null : edit.to(),
+                        Code.of(ResourceSetting.Change.RAISE),
+                        AdviceSentences.of(reason),
+                        Code.of(reason.kind())))
+                .orElse(setting);
+    }
+
+    private static @Nullable Integer minutes(Recommendation advice) {
+        return advice.observed().isZero()
+                ? null
+                : (int) Math.max(1, advice.observed().toMinutes());
+    }
+
+    private static List<AdviceReport.Setting> settings(Recommendation advice, List<Problem> problems) {
+        return advice.settings().stream()
+                .filter(each -> each.recommended() != Quantities.ABSENT || each.isWithheld())
+                .map(each -> withEstimate(setting(each.name(), each), problems))
+                .toList();
+    }
+
+    private static List<AdviceReport.Setting> podSettings(Recommendation advice) {
+        return advice.podSettings().stream()
+                .map(each -> setting(each.nameInPod(), each))
+                .toList();
+    }
+
+    private static AdviceReport.Setting setting(String name, ResourceSetting of) {
+        return new AdviceReport.Setting(
+                name,
+                text(of, of.inSpec()),
+                text(of, of.recommended()),
+                text(of, of.need()),
+                of.change() == null ? null : Code.of(of.change()),
+                AdviceSentences.of(of.reason()),
+                Code.of(of.reason().kind()));
+    }
+
+    private static @Nullable String text(ResourceSetting setting, long amount) {
+        return amount == Quantities.ABSENT ? null : setting.text(amount);
+    }
+}

@@ -1,0 +1,42 @@
+package io.kubepods.diagnosis.sizing;
+
+import io.kubepods.model.kubelet.Resource;
+import io.kubepods.model.kubelet.Resources;
+import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.sizing.ResourceSetting.Change;
+import java.util.List;
+
+/** The settings that keep a container from taking so much of its node. */
+public final class CulpritValues {
+    /** The request for a container that has none. Otherwise Kubernetes would set the request to the new limit. */
+    static final long SMALL_CPU_REQUEST = 10;
+
+    private CulpritValues() {}
+
+    /**
+     * Returns a CPU limit of half the use, or a memory request that covers the use. A higher CPU request would give the container even more of
+     * this node, and a lower memory limit would kill it.
+     *
+     * @return the main setting first; empty if the container already has that value
+     */
+    public static List<ResourceSetting> of(Resource resource, Resources inSpec, long used) {
+        long request = resource.request(inSpec);
+        long limit = resource.limit(inSpec) > 0 ? resource.limit(inSpec) : Long.MAX_VALUE;
+        if (resource == Resource.MEMORY) {
+            long covering = Math.min(limit, resource.roundUp(used));
+            return covering > request ? List.of(setting(resource, false, request, covering)) : List.of();
+        }
+        long half = Math.max(request, resource.roundDown(Math.min(limit, used) / 2));
+        if (half < SMALL_CPU_REQUEST || half == limit) {
+            return List.of();
+        }
+        ResourceSetting lower = setting(resource, true, resource.limit(inSpec), half);
+        return request < 0 ? List.of(lower, setting(resource, false, request, SMALL_CPU_REQUEST)) : List.of(lower);
+    }
+
+    private static ResourceSetting setting(Resource resource, boolean isLimit, long inSpec, long value) {
+        Change change = isLimit ? Change.LOWER : Change.RAISE;
+        Basis reason = new Basis(isLimit ? Basis.Kind.CULPRIT : Basis.Kind.CAN_WAIT);
+        return new ResourceSetting(resource, isLimit, inSpec, value, value, change, reason);
+    }
+}

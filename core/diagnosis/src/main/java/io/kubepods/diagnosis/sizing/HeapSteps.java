@@ -1,0 +1,42 @@
+package io.kubepods.diagnosis.sizing;
+
+import io.kubepods.model.runtime.Heap;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** The next size of a runtime's heap, or the next memory limit for that heap. */
+public final class HeapSteps {
+    private static final long LEAST_STEP = 100L << 20;
+
+    private HeapSteps() {}
+
+    /** A step towards a limit that holds this heap. It is bounded, because a huge option may be the mistake. */
+    public static long limit(Heap heap, long limit) {
+        return Math.min(heap.fittingLimit(), limit + Math.max(limit, 1L << 30));
+    }
+
+    /** The share of a higher limit that keeps the heap's size. A runtime fills a larger heap, and then needs a higher request. */
+    public static long percent(Heap heap, long limit) {
+        return Math.ceilDiv(100 * heap.bytes(), limit);
+    }
+
+    /** Doubles a full heap, but returns at most {@link #largest}. */
+    public static OptionalLong doubled(Heap heap, @Nullable Long limit, long besideBytes) {
+        long doubled = heap.bytes() + Math.max(heap.bytes(), LEAST_STEP);
+        return limit == null
+                ? OptionalLong.of(doubled)
+                : largest(heap, limit, besideBytes).stream()
+                        .map(most -> Math.min(most, doubled))
+                        .findAny();
+    }
+
+    /**
+     * Returns the largest heap that keeps the program at 95 % of the limit or less. Empty if that is not worth a rollout.
+     *
+     * @param besideBytes the memory that the program uses outside its heap; not positive if unknown
+     */
+    public static OptionalLong largest(Heap heap, long limit, long besideBytes) {
+        long largest = Math.min(heap.fittingBytes(limit), limit - besideBytes * 5 / 4);
+        return largest < FirstEstimate.LEAST_RAISE * heap.bytes() ? OptionalLong.empty() : OptionalLong.of(largest);
+    }
+}

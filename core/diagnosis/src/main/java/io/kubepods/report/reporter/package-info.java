@@ -1,5 +1,0 @@
-/** Computes the reports from the node's state. */
-@NullMarked
-package io.kubepods.report.reporter;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Turns the needs of containers, their kills and their runtimes into valid requests and limits. */
-@NullMarked
-package io.kubepods.sizing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Connects the readers, advice, problems and alerts to a sampler, and saves their state. Start at Diagnostics. */
-@NullMarked
-package io.kubepods.wiring;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** OOM reports in the kernel log (/dev/kmsg). Start at OomLogReader. */
-@NullMarked
-package io.kubepods.ends.oom.log;
-
-import org.jspecify.annotations.NullMarked;

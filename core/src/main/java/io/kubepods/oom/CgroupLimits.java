@@ -1,0 +1,46 @@
+package io.kubepods.oom;
+
+import io.kubepods.linux.cgroup.Cgroup;
+import io.kubepods.linux.cgroup.CgroupFile;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.node.ContainerState;
+import org.jspecify.annotations.Nullable;
+
+/** The last known memory settings of one cgroup. They are kept, because the cgroup is often removed before its kills are recorded. */
+final class CgroupLimits {
+    /** Only for a container. */
+    final InnerLimit inner = new InnerLimit();
+
+    /** Only for a pod. */
+    final UnattributedMemory unattributedMemory = new UnattributedMemory();
+
+    private final Cgroup cgroup;
+    private final @Nullable ContainerState container;
+    private long memoryMax = Value.ABSENT;
+    private long oomGroup = Value.ABSENT;
+
+    CgroupLimits(Cgroup cgroup, @Nullable ContainerState container) {
+        this.cgroup = cgroup;
+        this.container = container;
+    }
+
+    /** Takes the values of the last read. Keeps an earlier value if that read has none. */
+    void takeLastRead() {
+        long newMax = container == null
+                ? cgroup.sample().single(CgroupFile.MEMORY_MAX)
+                : container.limit(CgroupFile.MEMORY_MAX);
+        memoryMax = newMax == Value.ABSENT ? memoryMax : newMax;
+        long newGroup = container == null ? cgroup.sample().single(CgroupFile.MEMORY_OOM_GROUP) : container.oomGroup();
+        oomGroup = newGroup == Value.ABSENT ? oomGroup : newGroup;
+    }
+
+    /** Returns memory.max; {@link Value#ABSENT} if it was never read. */
+    long memoryMax() {
+        return memoryMax;
+    }
+
+    /** Returns memory.oom.group; {@link Value#ABSENT} if it was never read. */
+    long oomGroup() {
+        return oomGroup;
+    }
+}

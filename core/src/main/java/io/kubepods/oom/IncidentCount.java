@@ -1,0 +1,51 @@
+package io.kubepods.oom;
+
+/**
+ * Finds how many incidents have caused a cgroup's new kills. oom_kill counts processes. In a group kill the kernel counts the first victim
+ * twice, and the incident in oom_group_kill (mm/oom_kill.c, oom_kill_process, Linux 6.12).
+ */
+final class IncidentCount {
+    private IncidentCount() {}
+
+    static long of(CgroupOomCounters counters, long newKills, long newGroupKills) {
+        if (newGroupKills > 0) {
+            return newGroupKills;
+        }
+        if (newKills <= 0 || isKilledWithPod(counters)) {
+            return 0;
+        }
+        if (killsSingleProcesses(counters)) {
+            return newKills;
+        }
+        if (!kernelCountsGroupKills(counters)) {
+            return 1;
+        }
+        boolean isRestOfRecordedIncident =
+                counters.hasWaitedTooLong() || (counters.parent != null && counters.parent.hasWaitedTooLong());
+        return isRestOfRecordedIncident ? 0 : newKills;
+    }
+
+    /** True if each of the last OOMs has killed one process, so that no more kills belong to it. */
+    static boolean killsSingleProcesses(CgroupOomCounters counters) {
+        return counters.firstRead.isEvaluated() && (counters.limits.oomGroup() == 0 || InnerLimit.wasHit(counters));
+    }
+
+    /**
+     * True if the last OOM has killed the whole pod, because its memory.oom.group is 1. The kernel then counts the group kill only in the pod
+     * (mem_cgroup_get_oom_group of mm/memcontrol.c, Linux 6.12). An OOM at the container's own limit never does that.
+     */
+    private static boolean isKilledWithPod(CgroupOomCounters counters) {
+        return counters.pod != null
+                && counters.parent != null
+                && counters.parent.limits.oomGroup() == 1
+                && !counters.ooms.hasRisenRecently();
+    }
+
+    /** True since Linux 5.17. A removed cgroup may never have been read, but a parent has. */
+    private static boolean kernelCountsGroupKills(CgroupOomCounters counters) {
+        if (!counters.kills.wasEverRead() && counters.parent != null) {
+            return kernelCountsGroupKills(counters.parent);
+        }
+        return counters.groupKills.hasValue();
+    }
+}
