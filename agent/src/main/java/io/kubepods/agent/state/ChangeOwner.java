@@ -14,13 +14,13 @@ public final class ChangeOwner {
 
     public static void main(String[] arguments) {
         try {
-            change(Path.of(arguments[0]), Integer.parseInt(arguments[1]));
+            changeOwner(Path.of(arguments[0]), Integer.parseInt(arguments[1]));
         } catch (NoSuchFileException e) {
             System.err.println(
                     e.getFile() + " does not exist. Check state.hostPath, or turn off state.prepareHostPath.");
             System.exit(1);
         } catch (IOException e) {
-            // Ends with 0, because an agent without a saved state is better than none.
+            // Exits with 0, because an agent without a saved state is better than none.
             System.err.println(warning(arguments[0], arguments[1], e));
         }
     }
@@ -35,7 +35,7 @@ public final class ChangeOwner {
     }
 
     /** Changes only the agent's own files, in case the directory has others. It follows no link, because an unprivileged agent can write there. */
-    private static void change(Path directory, int uid) throws IOException {
+    private static void changeOwner(Path directory, int uid) throws IOException {
         if (Files.isReadable(directory)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "state.json*")) {
                 for (Path file : files) {

@@ -12,16 +12,16 @@ import java.nio.file.StandardOpenOption;
 final class DurableFile {
     private DurableFile() {}
 
-    /** Syncs before the rename. Otherwise XFS, for example, can save the new name before the data, and the file is then empty or full of zeros. */
     static void replace(Path file, byte[] content) throws IOException {
-        Path written = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(written);
-        try (OutputStream out = PrivateFiles.append(written)) {
+        Path temporaryFile = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(temporaryFile);
+        try (OutputStream out = PrivateFiles.append(temporaryFile)) {
             out.write(content);
         }
-        try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE)) {
+        // Without a sync, XFS and others can save the new name before the data. The file is then empty or all zeros.
+        try (FileChannel channel = FileChannel.open(temporaryFile, StandardOpenOption.WRITE)) {
             channel.force(false);
         }
-        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

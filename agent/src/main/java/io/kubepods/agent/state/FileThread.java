@@ -27,44 +27,45 @@ public final class FileThread implements Executor {
     private static final long LAST_WAIT_MILLIS = 1_000;
     private static final int SKIPS_WHEN_HUNG = 10;
 
-    private final String file;
+    private final String fileLabel;
     private final long waitMillis;
     private final ExecutorService thread;
     private Future<?> running = CompletableFuture.completedFuture(null);
-    private long skips;
+    private long skippedTasks;
 
-    /** @param file for the log, as in "state file" */
-    public FileThread(String file) {
-        this(file, WAIT_MILLIS);
+    /** Creates a thread whose caller waits up to 200 ms. The label is for the log, as in "state file". */
+    public FileThread(String fileLabel) {
+        this(fileLabel, WAIT_MILLIS);
     }
 
-    public FileThread(String file, long waitMillis) {
-        this.file = file;
+    public FileThread(String fileLabel, long waitMillis) {
+        this.fileLabel = fileLabel;
         this.waitMillis = waitMillis;
         // The thread ends when it is idle, so there is nothing to close.
         thread = new ThreadPoolExecutor(
-                0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), new DefaultThreadFactory(file, true));
+                0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), new DefaultThreadFactory(fileLabel, true));
     }
 
-    /** For a file that is synced, which can take long. A failed task is reported by the next call. */
-    public static FileThread withoutWaiting(String file) {
-        return new FileThread(file, 0);
+    /** Returns a thread whose caller does not wait, because a sync can take long. The next call reports a failure. */
+    public static FileThread withoutWaiting(String fileLabel) {
+        return new FileThread(fileLabel, 0);
     }
 
-    /** For simulated time, in which the caller waits for the file however long it takes. */
-    public static FileThread withoutTimeout(String file) {
-        return new FileThread(file, Long.MAX_VALUE);
+    /** Returns a thread whose caller waits however long a task takes. Use it with simulated time. */
+    public static FileThread withoutTimeout(String fileLabel) {
+        return new FileThread(fileLabel, Long.MAX_VALUE);
     }
 
+    /** Starts the task and waits briefly for it. Skips the task if the previous one still runs. */
     @Override
     public void execute(Runnable task) {
         if (running.isDone()) {
-            skips = 0;
+            skippedTasks = 0;
             await(0); // reports a task that has failed after its caller stopped waiting
             running = thread.submit(task);
             await(waitMillis);
-        } else if (++skips == SKIPS_WHEN_HUNG) {
-            log.warn("Access to the {} hangs or is very slow. Metrics continue. Check its disk or mount.", file);
+        } else if (++skippedTasks == SKIPS_WHEN_HUNG) {
+            log.warn("Access to the {} hangs or is very slow. Metrics continue. Check its disk or mount.", fileLabel);
         }
     }
 
@@ -79,7 +80,7 @@ public final class FileThread implements Executor {
     }
 
     boolean isHung() {
-        return isBusy() && skips >= SKIPS_WHEN_HUNG;
+        return isBusy() && skippedTasks >= SKIPS_WHEN_HUNG;
     }
 
     private void await(long millis) {
@@ -89,7 +90,7 @@ public final class FileThread implements Executor {
             // The task continues in the background.
         } catch (ExecutionException e) {
             running = CompletableFuture.completedFuture(null);
-            throw new IllegalStateException("Access to the " + file + " failed", e.getCause());
+            throw new IllegalStateException("Access to the " + fileLabel + " failed", e.getCause());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Format2 {
     private Format2() {}
 
-    /** Format 2 has no held values, because scrapes got each termination at once. */
+    /** Sets "shown", the value that scrapes get, to each count. In format 2, scrapes got each termination at once. */
     static void migrate(JsonNode file) {
         for (JsonNode count : file.at("/terminations/counts")) {
             if (count instanceof ObjectNode fields) {

@@ -23,7 +23,10 @@ final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    /** Creates the file if it is missing. It follows no link, because an agent with fewer privileges may have owned the directory. */
+    /**
+     * Opens a file for appending, and creates it if it is missing. Follows no link, because an agent with fewer
+     * privileges may have owned the directory.
+     */
     static OutputStream append(Path file) throws IOException {
         return Channels.newOutputStream(Files.newByteChannel(
                 file,
@@ -31,7 +34,7 @@ final class PrivateFiles {
                 PosixFilePermissions.asFileAttribute(MODE)));
     }
 
-    /** Restricts the state file and the files beside it that belong to it. */
+    /** Sets the mode 0600 on the state file and on our other files beside it. */
     static void restrictExisting(Path stateFile) {
         for (String suffix : SUFFIXES) {
             Path file = stateFile.resolveSibling(stateFile.getFileName() + suffix);

@@ -31,7 +31,7 @@ final class StateJson extends JacksonAnnotationIntrospector {
             .annotationIntrospector(new StateJson())
             .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-            .addModule(shapes())
+            .addModule(growthShapeModule())
             .build();
 
     private static final long MAX_BYTES = 64 << 20;
@@ -48,14 +48,14 @@ final class StateJson extends JacksonAnnotationIntrospector {
 
     /** Refuses a file whose tree would not fit into the heap. Real files take a few megabytes at most. */
     static void checkSize(long bytes) throws IOException {
-        long most = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / 8);
-        if (bytes > most) {
-            throw new IOException("it has more than " + (most >> 20) + " MiB");
+        long maxBytes = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / 8);
+        if (bytes > maxBytes) {
+            throw new IOException("it has more than " + (maxBytes >> 20) + " MiB");
         }
     }
 
-    /** The only code in the file is the shape of a growth, which is stored as the name of its constant. */
-    private static SimpleModule shapes() {
+    /** Stores a {@link Code} as the name of its constant. The only codes in the file are shapes of memory growth. */
+    private static SimpleModule growthShapeModule() {
         return new SimpleModule()
                 .addSerializer(Code.class, new ValueSerializer<Object>() {
                     @Override
@@ -81,6 +81,7 @@ final class StateJson extends JacksonAnnotationIntrospector {
         return JsonSetter.Value.construct(isRequired(member) ? Nulls.FAIL : Nulls.DEFAULT, Nulls.FAIL);
     }
 
+    /** Returns true for the constructor parameter of a record component that is not {@link Nullable}. */
     private static boolean isRequired(Annotated member) {
         return member instanceof AnnotatedParameter parameter
                 && parameter.getDeclaringClass().isRecord()
