@@ -13,51 +13,52 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The message of an Event: a verdict that fits, and that everyone in the pod's namespace may read. */
+/** Writes an Event's message about a problem. It fits the size limit, and all in the pod's namespace may read it. */
 final class EventText {
-    /** The API server accepts 1,024 bytes. The rest is for the number of suppressed Events. */
+    /** The longest message. The API server accepts 1,024 bytes, and the rest is for the count of suppressed Events. */
     private static final int MAX_BYTES = 940;
 
     private EventText() {}
 
     static String of(String subject, Problem problem) {
-        return fitting(subject, problem, text -> text);
+        return shortenToFit(subject, problem, text -> text);
     }
 
-    static String ofEnd(String subject, Problem problem, Termination end) {
-        List<String> foreign = otherPods(end)
-                .filter(name -> !name.startsWith("/") && !name.startsWith(end.namespace() + "/"))
+    /** Returns the message for a termination, without the names of pods in other namespaces. */
+    static String ofEnd(String subject, Problem problem, Termination termination) {
+        List<String> foreignPods = namesOfOthers(termination)
+                .filter(name -> !name.startsWith("/") && !name.startsWith(termination.namespace() + "/"))
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList();
-        return fitting(subject, problem, text -> foreign.stream().reduce(text, EventText::hide));
+        return shortenToFit(subject, problem, text -> foreignPods.stream().reduce(text, EventText::hide));
     }
 
-    /** prod/api must not match the end of preprod/api. */
+    /** Replaces the name of a pod in the text. prod/api must not match the end of preprod/api. */
     private static String hide(String text, String name) {
         return text.replaceAll("(?<![\\w-])" + Pattern.quote(name), "a pod of another namespace");
     }
 
-    /** Returns the names that a verdict may have of other pods, and of system services, which start with a slash. */
-    private static Stream<String> otherPods(Termination end) {
+    /** Returns the other pods and the system services that the message may name. A service starts with a slash. */
+    private static Stream<String> namesOfOthers(Termination termination) {
         return Stream.concat(
-                Stream.ofNullable(end.shortage())
+                Stream.ofNullable(termination.shortage())
                         .flatMap(shortage -> shortage.suspects().stream())
                         .map(Shortage.Use::name),
-                end.measurements().stream()
+                termination.measurements().stream()
                         .flatMap(each -> Stream.ofNullable(each.onHost().disk()))
                         .map(disk -> disk.user()));
     }
 
-    /** Leaves out the last evidence until title and fix have room. */
-    private static String fitting(String subject, Problem problem, UnaryOperator<String> hideNames) {
-        for (int kept = problem.evidence().size(); ; kept--) {
+    /** Returns the message. Leaves out evidence, the last first, until the title and the fix have room. */
+    private static String shortenToFit(String subject, Problem problem, UnaryOperator<String> hideNames) {
+        for (int keptEvidence = problem.evidence().size(); ; keptEvidence--) {
             Problem.Builder shorter = Problem.titled(problem.title())
                     .suspicion(problem.suspicion())
                     .fix(problem.steps())
-                    .before(kept == 0 && !problem.evidence().isEmpty() ? List.of() : problem.before());
-            problem.evidence().stream().limit(kept).forEach(shorter::evidence);
+                    .before(keptEvidence == 0 && !problem.evidence().isEmpty() ? List.of() : problem.before());
+            problem.evidence().stream().limit(keptEvidence).forEach(shorter::evidence);
             String text = SafeText.of(subject + ": " + hideNames.apply(ProblemLine.of(shorter.build())));
-            if (kept == 0 || text.getBytes(UTF_8).length <= MAX_BYTES) {
+            if (keptEvidence == 0 || text.getBytes(UTF_8).length <= MAX_BYTES) {
                 return text;
             }
         }
