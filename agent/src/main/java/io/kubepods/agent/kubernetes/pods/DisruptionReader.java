@@ -22,7 +22,7 @@ public final class DisruptionReader {
     private static final String STORAGE = "ephemeral-storage";
     private static final String BY_KUBELET = "TerminationByKubelet";
 
-    /** Only the message has these values (evictionMessage of pkg/kubelet/eviction/helpers.go, 1.36). */
+    /** Finds values that only the message has (evictionMessage of pkg/kubelet/eviction/helpers.go, 1.36). */
     private static final Pattern SHORTAGE = Pattern.compile(
             "The node was low on resource: (memory|ephemeral-storage|inodes|pids)\\.(?: Threshold quantity: (\\S+), available: (\\S+)\\.)?");
 
@@ -30,21 +30,20 @@ public final class DisruptionReader {
 
     private DisruptionReader() {}
 
-    /**
-     * If all containers answer SIGTERM with 0, the phase becomes Succeeded, and the kubelet drops its reason and message (generateAPIPodStatus
-     * of pkg/kubelet/kubelet_pods.go, 1.30 to 1.37). Only the condition remains.
-     */
+    /** Returns why Kubernetes stops or has stopped the pod; null if the pod shows no such reason. */
     static @Nullable Disruption read(JsonNode pod) {
         JsonNode status = pod.path("status");
         JsonNode condition = find(status, "conditions", "type", "DisruptionTarget");
         boolean isTarget = text(condition, "status").equals("True");
         Instant time = isTarget ? instant(condition, "lastTransitionTime") : null;
         boolean hasEnded = PodReader.hasEnded(pod);
-        if (hasEnded && !text(status, "reason").isEmpty() && !isDeadlineAfterEnd(pod)) {
+        if (hasEnded && !text(status, "reason").isEmpty() && !isFalseDeadlineExceeded(pod)) {
             return byKubelet(reason(status), message(status), time);
         }
+        // If all containers answer SIGTERM with 0, the phase becomes Succeeded. The kubelet then drops its reason and
+        // message, and only the condition remains (generateAPIPodStatus of pkg/kubelet/kubelet_pods.go, 1.30 to 1.37).
         if (hasEnded && isTarget && reason(condition).equals(BY_KUBELET)) {
-            return byKubelet(droppedReason(message(condition)), message(condition), time);
+            return byKubelet(reasonFromMessage(message(condition)), message(condition), time);
         }
         if (pod.path("metadata").hasNonNull("deletionTimestamp")) {
             // The control plane sets the condition before it deletes the pod, and the deletion may never follow.
@@ -53,11 +52,10 @@ public final class DisruptionReader {
                     : null;
         }
         // An eviction for a storage limit sets no condition. Nothing else lets such a pod succeed, unless it is static.
-        return text(status, "phase").equals("Succeeded")
-                        && shouldRunForEver(pod.path("spec"))
-                        && !PodReader.isStatic(pod)
-                ? new Disruption(EVICTED, "", true, null, STORAGE, null, null)
-                : null;
+        boolean isEvictedForStorage = text(status, "phase").equals("Succeeded")
+                && hasAlwaysRestartedContainer(pod.path("spec"))
+                && !PodReader.isStatic(pod);
+        return isEvictedForStorage ? new Disruption(EVICTED, "", true, null, STORAGE, null, null) : null;
     }
 
     private static String reason(JsonNode source) {
@@ -68,24 +66,24 @@ public final class DisruptionReader {
         return ErrorMessages.oneLine(text(source, "message"), PodLimits.MESSAGE);
     }
 
-    private static boolean shouldRunForEver(JsonNode spec) {
+    private static boolean hasAlwaysRestartedContainer(JsonNode spec) {
         return elements(spec, "containers").stream()
                 .anyMatch(each -> LifecycleReader.policy(spec, each) == RestartPolicy.ALWAYS);
     }
 
-    /** A kubelet that restarts also writes this reason into pods that had finished in time. */
-    private static boolean isDeadlineAfterEnd(JsonNode pod) {
+    /** Returns true if a pod that finished in time has the reason DeadlineExceeded. A restarted kubelet writes that. */
+    private static boolean isFalseDeadlineExceeded(JsonNode pod) {
         JsonNode status = pod.path("status");
         if (!text(status, "reason").equals("DeadlineExceeded")) {
             return false;
         }
         Instant start = instant(status, "startTime");
-        int seconds = pod.path("spec").path("activeDeadlineSeconds").asInt(0);
+        int deadlineSeconds = pod.path("spec").path("activeDeadlineSeconds").asInt(0);
         List<JsonNode> containers = elements(status, "containerStatuses");
         boolean hasFailedInTime = start != null
                 && text(pod.path("spec"), "restartPolicy").equals("Never")
                 && !containers.isEmpty()
-                && containers.stream().allMatch(each -> hasEndedBefore(each, start.plusSeconds(seconds)));
+                && containers.stream().allMatch(each -> hasEndedBefore(each, start.plusSeconds(deadlineSeconds)));
         return hasFailedInTime || text(status, "phase").equals("Succeeded");
     }
 
@@ -94,8 +92,8 @@ public final class DisruptionReader {
         return finishedAt != null && finishedAt.isBefore(time);
     }
 
-    /** The messages are those of eviction_manager.go, preemption.go and nodeshutdown_manager.go. */
-    private static String droppedReason(String message) {
+    /** Returns the reason for a message of eviction_manager.go, preemption.go or nodeshutdown_manager.go. */
+    private static String reasonFromMessage(String message) {
         if (message.startsWith("The node ")) {
             return EVICTED;
         }
@@ -105,6 +103,7 @@ public final class DisruptionReader {
         return message.contains("node shutdown") ? "Terminated" : BY_KUBELET;
     }
 
+    /** Returns a disruption by the kubelet. For an eviction, the message gives the resource and its amounts. */
     public static Disruption byKubelet(String reason, String message, @Nullable Instant time) {
         Disruption plain = new Disruption(reason, message, true, time, null, null, null);
         if (plain.isRejection() || !reason.equals(EVICTED)) {

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the rate of events: one per minute of each kind, such as the kills of one container, and a burst of 20 followed by
- * one every 5 s for the whole node. A namespace with few recent events may borrow from the future, so a flood in another one does not
- * silence it. Not thread-safe.
+ * Limits the rate of Events. Each kind, such as the kills of one container, gets one a minute. The node gets a burst of
+ * 20, and then one every 5 s. Not thread-safe.
+ *
+ * <p>A namespace may borrow from the future, so that a flood in another one does not silence it. For example, with 3
+ * accepted Events in the last minute, it may overdraw the node's budget by 20 / (3 + 1) = 5 Events.
  */
 final class EventRateLimiter {
     static final int REJECTED = -1;
@@ -24,22 +26,22 @@ final class EventRateLimiter {
     /** Rejected events are remembered for as long as the API server keeps Events by default (--event-ttl). */
     private static final long REJECTED_KEPT_NANOS = 3_600_000_000_000L;
 
-    /** The last one to be offered comes first. */
+    /** The known kinds, the most recently offered first. */
     private final List<Kind> kinds = new ArrayList<>();
 
-    /** The node has saved the time since then. Each event takes {@link #NODE_INTERVAL_NANOS} of it. */
+    /** The node's budget is the time since this moment. Each Event takes {@link #NODE_INTERVAL_NANOS} of the budget. */
     private long savedSince;
 
     private final AtomicLong dropped = new AtomicLong();
 
-    /** @param rejected events since the last accepted one */
+    /** A kind of Event. {@code rejected} counts its Events since the last accepted one. */
     private record Kind(String namespace, String name, long acceptedAt, int rejected) {
         boolean isRecent(long now) {
             return now - acceptedAt < KIND_INTERVAL_NANOS;
         }
     }
 
-    /** @param now {@link System#nanoTime()} */
+    /** Starts with a full budget. {@code now} is a {@link System#nanoTime()}. */
     EventRateLimiter(long now) {
         savedSince = now - MAX_SAVED_NANOS;
     }
@@ -55,11 +57,11 @@ final class EventRateLimiter {
         if (known.isRecent(now)) {
             return reject(known, now);
         }
-        long recent = kinds.stream()
+        long recentInNamespace = kinds.stream()
                 .filter(each -> each.namespace.equals(namespace) && each.isRecent(now))
                 .count();
-        long credit = BURST / (recent + 1) * NODE_INTERVAL_NANOS;
-        if (now - savedSince + credit < NODE_INTERVAL_NANOS) {
+        long creditNanos = BURST / (recentInNamespace + 1) * NODE_INTERVAL_NANOS;
+        if (now - savedSince + creditNanos < NODE_INTERVAL_NANOS) {
             dropped.incrementAndGet();
             return reject(known, now);
         }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class KubeletStats implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /** One failed reading leaves no gap. */
-    private static final Duration STALE = Duration.ofSeconds(150);
+    /** How long a reading is used. It is long enough that one failed read leaves no gap. */
+    private static final Duration MAX_READING_AGE = Duration.ofSeconds(150);
 
     private static final ApiRequest SUMMARY = new ApiRequest(
             "/stats/summary",
@@ -31,7 +31,7 @@ public final class KubeletStats implements AutoCloseable {
 
     private final ApiClient api;
     private final PodWatcher watcher;
-    private final boolean verify;
+    private final boolean verifiesCertificate;
     private final SummaryReader reader;
     private final Thread thread = new Thread(this::run, "kubelet-stats");
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
@@ -40,14 +40,14 @@ public final class KubeletStats implements AutoCloseable {
     private volatile @Nullable ApiClient client;
     private String clientAddress = "";
     private volatile @Nullable Reading last;
-    private volatile DiskSpace unknown = DiskSpace.unknown("the agent has not read it from the kubelet yet");
+    private volatile DiskSpace unknownSpace = DiskSpace.unknown("the agent has not read it from the kubelet yet");
 
     private record Reading(DiskSpace space, long nanos) {}
 
     public KubeletStats(ApiClient api, PodWatcher watcher, KubeletAccess access) {
         this.api = api;
         this.watcher = watcher;
-        verify = access == KubeletAccess.VERIFIED;
+        verifiesCertificate = access == KubeletAccess.VERIFIED;
         reader = new SummaryReader(watcher);
         thread.setDaemon(true);
     }
@@ -56,11 +56,11 @@ public final class KubeletStats implements AutoCloseable {
         thread.start();
     }
 
-    /** Never blocks. */
+    /** Returns the last reading. If there is no recent one, the result says why. Never blocks. */
     public DiskSpace diskSpace() {
         Reading reading = last;
-        return reading == null || watcher.nanos.getAsLong() - reading.nanos() > STALE.toNanos()
-                ? unknown
+        return reading == null || watcher.nanos.getAsLong() - reading.nanos() > MAX_READING_AGE.toNanos()
+                ? unknownSpace
                 : reading.space();
     }
 
@@ -91,30 +91,30 @@ public final class KubeletStats implements AutoCloseable {
     void read() throws InterruptedException {
         Kubelet kubelet = watcher.node.endpoint;
         if (kubelet == null) {
-            unknown = DiskSpace.unknown("the agent does not know the kubelet's address");
+            unknownSpace = DiskSpace.unknown("the agent does not know the kubelet's address");
             return;
         }
         try (ResponseBody body = clientFor(kubelet).get(SUMMARY)) {
             last = new Reading(reader.read(body, kubelet.thresholds(), Instant.now()), watcher.nanos.getAsLong());
-            unknown = DiskSpace.unknown("the kubelet is slow to answer");
+            unknownSpace = DiskSpace.unknown("the kubelet is slow to answer");
         } catch (IOException | RuntimeException e) {
-            unknown = DiskSpace.unknown("the agent cannot read it from the kubelet, and its log says why");
+            unknownSpace = DiskSpace.unknown("the agent cannot read it from the kubelet, and its log says why");
             String problem = ErrorMessages.of(e);
             if (closed.getCount() > 0) {
                 watcher.errors.add(
                         Reason.KUBELET_STATS,
                         "Cannot read disk space from port " + kubelet.port() + " of " + kubelet.address() + ": "
-                                + problem + "." + NodeStatusReader.tlsHint(problem, verify));
+                                + problem + "." + NodeStatusReader.tlsHint(problem, verifiesCertificate));
             }
         }
     }
 
-    /** Keeps the client, because each has threads and a connection. */
+    /** Returns the client for this kubelet. It is cached, because each client has threads and a connection. */
     private ApiClient clientFor(Kubelet kubelet) throws IOException {
         String address = kubelet.address() + " " + kubelet.port();
         ApiClient current = client;
         if (current == null || !address.equals(clientAddress)) {
-            current = api.independentOfKubelet(kubelet.address(), kubelet.port(), verify);
+            current = api.independentOfKubelet(kubelet.address(), kubelet.port(), verifiesCertificate);
             client = current;
             clientAddress = address;
         }

@@ -24,8 +24,8 @@ public final class LifecycleReader {
     static Lifecycle read(JsonNode pod) {
         JsonNode spec = pod.path("spec");
         JsonNode status = pod.path("status");
-        List<JsonNode> all = elements(spec, "initContainers", "containers");
-        List<JsonNode> kept = all.size() <= PodSpecReader.maxContainers(pod) ? all : List.of();
+        List<JsonNode> allContainers = elements(spec, "initContainers", "containers");
+        List<JsonNode> kept = allContainers.size() <= PodSpecReader.maxContainers(pod) ? allContainers : List.of();
         List<Lifecycle.Probe> probes = new ArrayList<>();
         Map<String, Lifecycle.Container> containers = new HashMap<>();
         for (JsonNode container : kept) {
@@ -53,21 +53,22 @@ public final class LifecycleReader {
                 ReadinessReader.read(pod));
     }
 
+    /** Reads a probe with Kubernetes' defaults. With those, a startup probe is over within 0 + 10 × 3 = 30 s. */
     public static Lifecycle.Probe probe(String container, String type, JsonNode probe) {
-        int timeout = probe.path("timeoutSeconds").asInt(1);
-        int delay = probe.path("initialDelaySeconds").asInt(0);
-        int period = probe.path("periodSeconds").asInt(10);
-        int threshold = probe.path("failureThreshold").asInt(3);
-        long within = delay + (long) Math.max(timeout, period) * threshold;
+        int timeoutSeconds = probe.path("timeoutSeconds").asInt(1);
+        int delaySeconds = probe.path("initialDelaySeconds").asInt(0);
+        int periodSeconds = probe.path("periodSeconds").asInt(10);
+        int failureThreshold = probe.path("failureThreshold").asInt(3);
+        long withinSeconds = delaySeconds + (long) Math.max(timeoutSeconds, periodSeconds) * failureThreshold;
         return new Lifecycle.Probe(
-                container, type, timeout, type.equals("startup") ? within : null, delay, period, threshold);
+                container, type, timeoutSeconds, type.equals("startup") ? withinSeconds : null, delaySeconds, periodSeconds, failureThreshold);
     }
 
     private static Lifecycle.Container container(JsonNode pod, JsonNode container) {
-        List<String> restarting = new ArrayList<>();
+        List<String> sizesThatRestart = new ArrayList<>();
         for (JsonNode policy : container.path("resizePolicy")) {
             if (text(policy, "restartPolicy").equals("RestartContainer")) {
-                restarting.add(size(pod.path("spec"), container, text(policy, "resourceName")));
+                sizesThatRestart.add(requestAndLimit(pod.path("spec"), container, text(policy, "resourceName")));
             }
         }
         JsonNode status =
@@ -76,8 +77,8 @@ public final class LifecycleReader {
         boolean isStartedKnown = state.has("running") && status.path("started").isBoolean();
         return new Lifecycle.Container(
                 policy(pod.path("spec"), container),
-                Objects.hash(text(container, "image"), restarting),
-                !restarting.isEmpty(),
+                Objects.hash(text(container, "image"), sizesThatRestart),
+                !sizesThatRestart.isEmpty(),
                 RestartRules.canRestartAll(container),
                 container.path("lifecycle").has("postStart"),
                 container.path("livenessProbe").has("exec")
@@ -87,8 +88,11 @@ public final class LifecycleReader {
                 text(status.path("lastState").path("terminated"), "reason").equals(ContainerExit.RESET));
     }
 
-    /** A container without a limit gets its pod's (containerResourcesFromRequirements of kuberuntime_manager.go, since 1.34). */
-    private static String size(JsonNode spec, JsonNode container, String resource) {
+    /**
+     * Returns a text such as "1Gi/2Gi". A container without a limit gets its pod's limit
+     * (containerResourcesFromRequirements of kuberuntime_manager.go, since 1.34).
+     */
+    private static String requestAndLimit(JsonNode spec, JsonNode container, String resource) {
         String limit = text(container.at("/resources/limits"), resource);
         return text(container.at("/resources/requests"), resource) + "/"
                 + (limit.isEmpty() ? text(spec.at("/resources/limits"), resource) : limit);
@@ -100,23 +104,23 @@ public final class LifecycleReader {
         return found.isMissingNode() ? find(parent, otherList, "name", name) : found;
     }
 
-    /** An init container that has succeeded does not run again, whatever the pod's policy. */
+    /** Returns the container's restart policy, or else the pod's. An init container does not rerun after a success. */
     static RestartPolicy policy(JsonNode spec, JsonNode container) {
-        String own = text(container, "restartPolicy");
+        String ownPolicy = text(container, "restartPolicy");
         boolean isInit =
                 !find(spec, "initContainers", "name", text(container, "name")).isMissingNode();
-        return switch (own.isEmpty() ? text(spec, "restartPolicy") : own) {
-            case "Always" -> isInit && own.isEmpty() ? RestartPolicy.ON_FAILURE : RestartPolicy.ALWAYS;
+        return switch (ownPolicy.isEmpty() ? text(spec, "restartPolicy") : ownPolicy) {
+            case "Always" -> isInit && ownPolicy.isEmpty() ? RestartPolicy.ON_FAILURE : RestartPolicy.ALWAYS;
             case "OnFailure" -> RestartPolicy.ON_FAILURE;
             default -> RestartPolicy.NEVER;
         };
     }
 
-    /** kubectl delete --now asks for one second, which is no time to shut down. */
+    /** Returns null unless the pod is deleted with time to shut down. The 1 s of kubectl delete --now is too short. */
     private static Lifecycle.@Nullable Deletion deletion(JsonNode metadata) {
         Instant deadline = instant(metadata, "deletionTimestamp");
-        int seconds = metadata.path("deletionGracePeriodSeconds").asInt(0);
-        return deadline == null || seconds <= 1 ? null : new Lifecycle.Deletion(deadline, seconds);
+        int graceSeconds = metadata.path("deletionGracePeriodSeconds").asInt(0);
+        return deadline == null || graceSeconds <= 1 ? null : new Lifecycle.Deletion(deadline, graceSeconds);
     }
 
     private static Lifecycle.@Nullable Sandbox sandbox(JsonNode condition) {
@@ -126,6 +130,7 @@ public final class LifecycleReader {
                 : new Lifecycle.Sandbox(text(condition, "status").equals("True"), since);
     }
 
+    /** Returns the latest of the pod's creation, its start, and the changes of its conditions. */
     private static @Nullable Instant changedAt(JsonNode pod) {
         Instant latest =
                 later(instant(pod.path("metadata"), "creationTimestamp"), instant(pod.path("status"), "startTime"));

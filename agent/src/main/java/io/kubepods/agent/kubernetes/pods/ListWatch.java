@@ -44,17 +44,17 @@ final class ListWatch {
 
     private static final Duration MAX_WATCH = Duration.ofMinutes(6);
 
-    /** The server sends a bookmark about once a minute, but it is not required to. */
+    /** How long a watch may be silent. The server sends a bookmark about once a minute, but is not required to. */
     private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(30);
-    private static final String RULE = "{apiGroups: [\"\"], resources: [pods], verbs: [list, watch]}";
+    private static final String RBAC_RULE = "{apiGroups: [\"\"], resources: [pods], verbs: [list, watch]}";
     private static final String ANY_VERSION = "0";
 
     private final RequestSender client;
     private final String selector;
-    private final Set<String> labels;
+    private final Set<String> labelKeys;
     private final JsonFilter fields;
     private final PodStore store;
     private final WatchErrors errors;
@@ -62,7 +62,7 @@ final class ListWatch {
     /** The version of the last applied change, at which the next watch starts; null if the pods must be listed first. */
     volatile @Nullable String resourceVersion;
 
-    /** A list may come from another API server whose cache is behind. Older lists than this are rejected. */
+    /** The oldest version that a list may have. A list may come from another API server, whose cache is behind. */
     private String minListVersion = ANY_VERSION;
 
     volatile boolean isUp;
@@ -71,27 +71,28 @@ final class ListWatch {
     /** How long the last watch was connected. */
     Duration lastWatchDuration = Duration.ZERO;
 
-    ListWatch(RequestSender client, String nodeName, Set<String> labels, PodStore store, WatchErrors errors) {
+    ListWatch(RequestSender client, String nodeName, Set<String> labelKeys, PodStore store, WatchErrors errors) {
         this.client = client;
-        this.labels = labels;
-        fields = PodFields.of(labels);
+        this.labelKeys = labelKeys;
+        fields = PodFields.of(labelKeys);
         selector = "fieldSelector=spec.nodeName%3D" + nodeName;
         this.store = store;
         this.errors = errors;
     }
 
+    /** Lists this node's pods, and replaces those in the store. */
     void list() throws IOException, InterruptedException {
         String match = minListVersion.equals(ANY_VERSION) ? "" : "&resourceVersionMatch=NotOlderThan";
         List<Pod> pods = new ArrayList<>();
         JsonNode first = readPage("&resourceVersion=" + minListVersion + match, pods);
-        String token = text(first, "continue");
-        while (!token.isEmpty()) {
+        String continueToken = text(first, "continue");
+        while (!continueToken.isEmpty()) {
             // The API server rejects a resource version here, because the token has that of the first page.
-            String next = text(readPage("&continue=" + URLEncoder.encode(token, UTF_8), pods), "continue");
-            if (token.equals(next)) {
+            String next = text(readPage("&continue=" + URLEncoder.encode(continueToken, UTF_8), pods), "continue");
+            if (continueToken.equals(next)) {
                 throw new ApiException(Reason.MALFORMED, "the list of pods repeats a page", null);
             }
-            token = next;
+            continueToken = next;
         }
         log.debug("{} pods listed.", pods.size());
         store.replaceAll(pods);
@@ -99,12 +100,12 @@ final class ListWatch {
         advanceTo(text(first, "resourceVersion"));
     }
 
-    /** Adds the pods of a page, which is usually the whole list. Returns its metadata. */
+    /** Adds the pods of one page, which is usually the whole list, to {@code pods}. Returns the page's metadata. */
     private JsonNode readPage(String query, List<Pod> pods) throws IOException, InterruptedException {
         JsonNode list;
         try (ResponseBody body =
-                client.get(new ApiRequest("/api/v1/pods?" + selector + query, RULE, TIMEOUT, LIST_TIMEOUT))) {
-            list = KubernetesJson.read(body, fields, (pod, _) -> read(pod, each -> pods.add(known(each))));
+                client.get(new ApiRequest("/api/v1/pods?" + selector + query, RBAC_RULE, TIMEOUT, LIST_TIMEOUT))) {
+            list = KubernetesJson.read(body, fields, (pod, _) -> readPod(pod, each -> pods.add(storedIfEqual(each))));
         } catch (ApiException e) {
             if (e.status() != 0) {
                 minListVersion = ANY_VERSION; // a server restored from a backup never reaches the last known version
@@ -128,15 +129,15 @@ final class ListWatch {
         minListVersion = version;
     }
 
-    private void read(JsonNode pod, Consumer<Pod> action) {
-        PodReader.readFiltered(pod, labels)
+    private void readPod(JsonNode pod, Consumer<Pod> action) {
+        PodReader.readFiltered(pod, labelKeys)
                 .ifPresentOrElse(
                         action,
                         () -> errors.add(Reason.NAMELESS_POD, "Ignoring a pod without uid, namespace or name."));
     }
 
     /** Returns the stored pod if it is unchanged, so that a list does not double the memory of all pods. */
-    private Pod known(Pod pod) {
+    private Pod storedIfEqual(Pod pod) {
         Pod stored = store.find(pod.uid());
         return stored != null && stored.equals(pod) ? stored : pod;
     }
@@ -144,11 +145,11 @@ final class ListWatch {
     /** Watches from the last resource version until the watch ends or falls silent. After each event or bookmark, {@code onEvent} gets the watch's age. */
     void watch(Consumer<Duration> onEvent) throws IOException, InterruptedException {
         lastWatchDuration = Duration.ZERO;
-        long seconds = ThreadLocalRandom.current().nextLong(MIN_WATCH.toSeconds(), MAX_WATCH.toSeconds());
+        long watchSeconds = ThreadLocalRandom.current().nextLong(MIN_WATCH.toSeconds(), MAX_WATCH.toSeconds());
         ResponseBody body = client.get(new ApiRequest(
                 "/api/v1/pods?watch=true&allowWatchBookmarks=true&" + selector + "&resourceVersion=" + resourceVersion
-                        + "&timeoutSeconds=" + seconds,
-                RULE,
+                        + "&timeoutSeconds=" + watchSeconds,
+                RBAC_RULE,
                 TIMEOUT,
                 MAX_SILENCE,
                 MAX_WATCH.plus(MAX_SILENCE)));
@@ -180,7 +181,7 @@ final class ListWatch {
             throw new ApiException(object.path("code").asInt(0), text(object, "message"), Duration.ZERO);
         }
         if (!type.equals("BOOKMARK")) {
-            read(object, type.equals("DELETED") ? store::remove : store::put);
+            readPod(object, type.equals("DELETED") ? store::remove : store::put);
         }
         String version = text(object.path("metadata"), "resourceVersion");
         if (!version.isEmpty()) {

@@ -35,53 +35,53 @@ final class NodeStatusReader {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BODY_TIMEOUT = Duration.ofSeconds(5);
-    private static final String RULE = "{apiGroups: [\"\"], resources: [nodes], verbs: [get]}";
-    private static final String CONFIG_RULE =
+    private static final String RBAC_RULE = "{apiGroups: [\"\"], resources: [nodes], verbs: [get]}";
+    private static final String CONFIG_RBAC_RULE =
             "{apiGroups: [\"\"], resources: [nodes/configz], verbs: [get]}, which needs Kubernetes 1.33";
     private static final Pattern VERSION = Pattern.compile("v?1\\.(\\d{1,4})");
     private static final int KUBELET_PORT = 10_250;
 
     private final ApiClient client;
-    private final String name;
+    private final String nodeName;
     private final PodStore store;
     private final WatchErrors errors;
-    private final KubeletAccess kubelet;
+    private final KubeletAccess access;
 
     /** Opens after the first attempt, successful or not. */
     final CountDownLatch firstAttempt = new CountDownLatch(1);
 
-    /** Null until the Node has an address. */
+    /** The kubelet's address and its disk thresholds. Null until the Node has an address. */
     volatile @Nullable Kubelet endpoint;
 
-    private long nextAttempt;
+    private long nextAttemptAt;
     private JsonNode lastConfig = MissingNode.getInstance();
 
     record Kubelet(String address, int port, DiskThresholds thresholds) {}
 
-    NodeStatusReader(ApiClient client, String name, PodStore store, WatchErrors errors, KubeletAccess kubelet) {
+    NodeStatusReader(ApiClient client, String nodeName, PodStore store, WatchErrors errors, KubeletAccess access) {
         this.client = client;
-        this.name = name;
+        this.nodeName = nodeName;
         this.store = store;
         this.errors = errors;
-        this.kubelet = kubelet;
+        this.access = access;
     }
 
     /** Reads the node, unless the last attempt was recent. */
     void refresh() throws InterruptedException {
         long now = store.nanos.getAsLong();
-        if (firstAttempt.getCount() == 0 && now - nextAttempt < 0) {
+        if (firstAttempt.getCount() == 0 && now - nextAttemptAt < 0) {
             return;
         }
-        nextAttempt = now + RETRY_AFTER.toNanos();
+        nextAttemptAt = now + RETRY_AFTER.toNanos();
         try {
             read();
-            nextAttempt = now + REFRESH_AFTER.toNanos();
+            nextAttemptAt = now + REFRESH_AFTER.toNanos();
         } catch (IOException | RuntimeException e) {
-            boolean isUnknown = e instanceof ApiException failure && failure.status() == 404;
+            boolean isNodeMissing = e instanceof ApiException failure && failure.status() == 404;
             errors.add(
                     Reason.NODE,
-                    "Cannot read the node " + name + " from the API server: " + ErrorMessages.of(e) + "."
-                            + (isUnknown
+                    "Cannot read the node " + nodeName + " from the API server: " + ErrorMessages.of(e) + "."
+                            + (isNodeMissing
                                     ? " Its pods will have no names. Set --kube.node-name to a name that kubectl get"
                                             + " nodes shows."
                                     : ""));
@@ -90,12 +90,12 @@ final class NodeStatusReader {
     }
 
     private void read() throws IOException, InterruptedException {
-        Node node = client.call(RULE, TIMEOUT, api -> api.nodes().withName(name).require());
+        Node node = client.call(RBAC_RULE, TIMEOUT, api -> api.nodes().withName(nodeName).require());
         if (node.getStatus() != null) {
             JsonNode status = JsonMapper.shared().valueToTree(node.getStatus()); // read like a node in a pods file
             String address = text(find(status, "addresses", "type", "InternalIP"), "address");
             int port = status.at("/daemonEndpoints/kubeletEndpoint/Port").asInt(KUBELET_PORT);
-            store.setNode(status(status, config(status, address, port)));
+            store.setNode(status(status, readConfig(status, address, port)));
             endpoint = address.isEmpty() ? null : new Kubelet(address, port, DiskThresholds.read(status, lastConfig));
         }
     }
@@ -106,12 +106,12 @@ final class NodeStatusReader {
      * <p>The page needs the permission {@code nodes/configz} since Kubernetes 1.33. Older versions need {@code nodes/proxy}.
      * Never grant that one: it also allows commands in every pod.
      */
-    private @Nullable KubeletConfig config(JsonNode status, String address, int port) throws InterruptedException {
-        if (kubelet == KubeletAccess.NONE || address.isEmpty()) {
+    private @Nullable KubeletConfig readConfig(JsonNode status, String address, int port) throws InterruptedException {
+        if (access == KubeletAccess.NONE || address.isEmpty()) {
             return null;
         }
-        boolean verify = kubelet == KubeletAccess.VERIFIED;
-        ApiRequest request = new ApiRequest("/configz", CONFIG_RULE, TIMEOUT, BODY_TIMEOUT);
+        boolean verify = access == KubeletAccess.VERIFIED;
+        ApiRequest request = new ApiRequest("/configz", CONFIG_RBAC_RULE, TIMEOUT, BODY_TIMEOUT);
         try (ResponseBody body = client.ofKubelet(address, port, verify).get(request)) {
             JsonNode config = KubernetesJson.read(body).path("kubeletconfig");
             if (!config.isObject()) {
@@ -129,6 +129,7 @@ final class NodeStatusReader {
         }
     }
 
+    /** Returns advice to append to a TLS error if the certificate is verified; otherwise "". */
     static String tlsHint(String problem, boolean verify) {
         return problem.startsWith("TLS") && verify
                 ? " Without serverTLSBootstrap, a kubelet has a self-signed certificate;"
@@ -136,7 +137,7 @@ final class NodeStatusReader {
                 : "";
     }
 
-    /** @param status of a Node object */
+    /** Converts the {@code status} of a Node object. */
     static NodeStatus status(JsonNode status, @Nullable KubeletConfig config) {
         JsonNode info = status.path("nodeInfo");
         return new NodeStatus(
@@ -148,7 +149,7 @@ final class NodeStatusReader {
                 new NodeStatus.Machine(text(info, "machineID"), text(info, "systemUUID"), text(info, "bootID")));
     }
 
-    /** 34 for v1.34.2; 0 for an unknown format. */
+    /** Returns the kubelet's minor version: 34 for v1.34.2, and 0 for an unknown format. */
     private static int kubeletMinor(JsonNode status) {
         Matcher matcher = VERSION.matcher(text(status.path("nodeInfo"), "kubeletVersion"));
         return matcher.lookingAt() ? Integer.parseInt(matcher.group(1)) : 0;

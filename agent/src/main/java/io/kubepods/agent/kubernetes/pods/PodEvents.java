@@ -36,15 +36,15 @@ import org.slf4j.LoggerFactory;
 public final class PodEvents implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PodEvents.class);
     public static final String COMPONENT = "kubepods-exporter";
-    private static final String RULE = "{apiGroups: [\"\"], resources: [events], verbs: [create]}";
+    private static final String RBAC_RULE = "{apiGroups: [\"\"], resources: [events], verbs: [create]}";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_WAITING = 100;
     private static final int MAX_CLOSE_SECONDS = 3;
 
-    /** The API server accepts 253 characters. The rest is for a unique suffix. */
-    private static final int MAX_NAME = 230;
+    /** The pod's part of an Event's name. The API server accepts 253 characters; the rest is for a unique suffix. */
+    private static final int MAX_POD_NAME = 230;
 
-    private static final int MAX_MESSAGE = 1_000;
+    private static final int MAX_MESSAGE_LENGTH = 1_000;
 
     private static final FairShare<Waiting> FAIR = FairShare.byNamespace(each -> each.event.namespace());
 
@@ -54,7 +54,7 @@ public final class PodEvents implements AutoCloseable {
     private final EventRateLimiter rateLimiter;
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
-    /** The newest first. Guarded by itself. The writer has one task for each. */
+    /** The queued Events, the newest first. Guarded by itself. The writer has one task for each Event. */
     private final List<Waiting> waiting = new ArrayList<>();
 
     private final ExecutorService writer = new ThreadPoolExecutor(
@@ -96,22 +96,22 @@ public final class PodEvents implements AutoCloseable {
         rateLimiter = new EventRateLimiter(nanos.getAsLong());
     }
 
-    /** Events that the API server accepted. */
+    /** Returns the number of Events that the API server accepted. */
     public long written() {
         return written.get();
     }
 
-    /** Events that the API server rejected or did not receive. */
+    /** Returns the number of Events that the API server rejected or did not receive. */
     public long failed() {
         return failed.get();
     }
 
-    /** Events that exceeded the rate limit of the node. */
+    /** Returns the number of Events that exceeded the node's rate limit. */
     public long dropped() {
         return rateLimiter.dropped();
     }
 
-    /** Queues an event. Returns false if there were too many. */
+    /** Queues an Event. Returns false if it exceeds a rate limit, or if its pod's name is not known yet. */
     public boolean offer(PodEvent event) {
         if (event.namespace().isEmpty()) {
             return false; // the pod's name is not known yet
@@ -122,11 +122,11 @@ public final class PodEvents implements AutoCloseable {
             return false;
         }
         String times = rejected == 1 ? " more time" : " more times";
-        String more = rejected == 0 || event.identity() != null
+        String repeatsNote = rejected == 0 || event.identity() != null
                 ? ""
                 : " This happened " + rejected + times + " since the last event.";
         synchronized (waiting) {
-            waiting.addFirst(new Waiting(event, event.message() + more));
+            waiting.addFirst(new Waiting(event, event.message() + repeatsNote));
             if (FAIR.trim(waiting, MAX_WAITING).isEmpty()) {
                 writer.execute(this::writeOldest);
             } else {
@@ -150,7 +150,7 @@ public final class PodEvents implements AutoCloseable {
         ObjectReference pod = event.getInvolvedObject();
         try {
             client.call(
-                    RULE,
+                    RBAC_RULE,
                     TIMEOUT,
                     api -> api.v1()
                             .events()
@@ -177,14 +177,14 @@ public final class PodEvents implements AutoCloseable {
         }
     }
 
-    /** @param unique ends its name, unless it has an identity */
-    public static Event kubernetesEvent(PodEvent event, String message, String nodeName, long unique) {
+    /** Builds the API object. Its name ends with a hash of the event's identity, or else with the suffix. */
+    public static Event kubernetesEvent(PodEvent event, String message, String nodeName, long uniqueSuffix) {
         String time = event.time().truncatedTo(ChronoUnit.SECONDS).toString();
         String identity = event.identity();
         long suffix = identity == null
-                ? unique
+                ? uniqueSuffix
                 : UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).getLeastSignificantBits();
-        String name = shorten(event.pod(), MAX_NAME).replaceFirst("[-.]+$", "") + "." + Long.toHexString(suffix);
+        String name = shorten(event.pod(), MAX_POD_NAME).replaceFirst("[-.]+$", "") + "." + Long.toHexString(suffix);
         return new EventBuilder()
                 .withNewMetadata()
                 .withName(name)
@@ -199,7 +199,7 @@ public final class PodEvents implements AutoCloseable {
                 .endInvolvedObject()
                 .withType("Warning")
                 .withReason(event.reason())
-                .withMessage(shorten(message, MAX_MESSAGE))
+                .withMessage(shorten(message, MAX_MESSAGE_LENGTH))
                 .withFirstTimestamp(time)
                 .withLastTimestamp(time)
                 .withCount(1)
@@ -213,7 +213,7 @@ public final class PodEvents implements AutoCloseable {
         return text.substring(0, Math.min(maxLength, text.length()));
     }
 
-    /** Waits for the last events, but not until the kubelet kills the agent. */
+    /** Waits up to 3 s for the queued Events, so that the agent stops before the kubelet kills it. */
     @Override
     public void close() {
         writer.shutdown();

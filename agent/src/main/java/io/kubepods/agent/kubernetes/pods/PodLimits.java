@@ -28,19 +28,19 @@ final class PodLimits {
     /** Characters of a message in the status. */
     static final int MESSAGE = 400;
 
-    /** Containers and init containers of a spec that is known. */
+    /** Containers and init containers. With more, the spec is unknown. */
     static final int CONTAINERS = 64;
 
-    /** The same until the kubelet has accepted the pod. Nothing else limits the number of such pods on a node. */
+    /** Containers until the kubelet has accepted the pod. Nothing else limits the number of such pods on a node. */
     static final int CONTAINERS_BEFORE_START = 16;
 
-    /** Environment variables with a memory limit, in one container of a spec that is known. */
+    /** Environment variables with a memory limit, in one container. With more, the spec is unknown. */
     static final int VARIABLES = 16;
 
     /** Claims and emptyDir volumes. Further ones are not checked for free space. */
     static final int VOLUMES = 24;
 
-    /** Memory volumes among these. Further ones are not named. */
+    /** Memory volumes among the {@link #VOLUMES}. Further ones are not named. */
     static final int MEMORY_VOLUMES = 4;
 
     /** Mounts of a container that are searched for memory volumes. */
@@ -49,7 +49,7 @@ final class PodLimits {
     /** Environment variables of one container that may have a runtime's options or a limit. With more, its options are unknown. */
     static final int RUNTIME_VARIABLES = 32;
 
-    /** Characters of such a variable, and of a container's command and args. Later options are unknown. */
+    /** Characters of a variable with a runtime's options, and of command and args. Later options are unknown. */
     static final int OPTIONS = 4 << 10;
 
     /** Restart rules of a container. The API server allows no more. */
@@ -58,9 +58,10 @@ final class PodLimits {
     /** Container ids of a pod, current instances first. Further containers have no name. */
     static final int INSTANCES = 128;
 
-    /** Annotations for CRI-O in a spec that is known, and the characters of all their keys and values. */
+    /** Annotations for CRI-O. With more, the spec is unknown. */
     static final int ANNOTATIONS = 64;
 
+    /** Characters of all keys and values of the annotations for CRI-O, and of one annotation of vcluster. */
     static final int ALL_ANNOTATIONS = 4 << 10;
 
     /** Ids of problems that the owner accepts. */

@@ -38,21 +38,19 @@ public final class PodReader {
     static final String CONFIG_SOURCE = "kubernetes.io/config.source";
 
     /** How the API server writes a time. Each 0 stands for a digit. */
-    private static final String TIME = "0000-00-00T00:00:00Z";
+    private static final String TIME_FORMAT = "0000-00-00T00:00:00Z";
 
-    private static final Set<String> THRESHOLDS = Set.of(Pod.DELAY_THRESHOLD, Pod.MEMORY_THRESHOLD);
-    private static final Set<String> COMPLETING = Set.of("Never", "OnFailure");
+    private static final Set<String> THRESHOLD_ANNOTATIONS = Set.of(Pod.DELAY_THRESHOLD, Pod.MEMORY_THRESHOLD);
+    private static final Set<String> BATCH_POLICIES = Set.of("Never", "OnFailure");
 
     private PodReader() {}
 
-    /**
-     * @param labels the keys of the labels to keep
-     * @return empty if the pod has no uid, namespace or name
-     */
+    /** Reads a pod, and keeps the labels with these keys. Returns empty if it has no uid, namespace or name. */
     public static Optional<Pod> read(JsonNode pod, Set<String> labels) {
         return readFiltered(filter(pod, labels), labels);
     }
 
+    /** Returns a copy of the pod with only the {@link PodFields}. */
     static JsonNode filter(JsonNode pod, Set<String> labels) {
         try (JsonParser parser = pod.traverse(ObjectReadContext.empty())) {
             parser.nextToken();
@@ -60,7 +58,7 @@ public final class PodReader {
         }
     }
 
-    /** @param pod was parsed with {@link PodFields} */
+    /** Reads a pod that was parsed with {@link PodFields}. Returns empty if it has no uid, namespace or name. */
     static Optional<Pod> readFiltered(JsonNode pod, Set<String> labels) {
         JsonNode metadata = pod.path("metadata");
         String uid = text(metadata, "uid");
@@ -69,22 +67,22 @@ public final class PodReader {
         if (uid.isEmpty() || namespace.isEmpty() || name.isEmpty()) {
             return Optional.empty();
         }
-        String hash = text(metadata.path("annotations"), CONFIG_MIRROR);
+        String mirrorHash = text(metadata.path("annotations"), CONFIG_MIRROR);
         boolean isStatic = isStatic(pod);
         PodSpec spec = PodSpecReader.readFiltered(pod, isStatic);
         JsonNode status = pod.path("status");
         List<JsonNode> statuses =
                 elements(status, "containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses");
         return Optional.of(new Pod(
-                hash.isEmpty() ? uid : hash,
+                mirrorHash.isEmpty() ? uid : mirrorHash,
                 namespace,
                 name,
-                containers(pod.path("spec"), statuses),
+                instancesById(pod.path("spec"), statuses),
                 new Pod.Info(
                         text(status, "qosClass"),
-                        onlyContainer(pod.path("spec")),
+                        onlyContainerName(pod.path("spec")),
                         nothingRuns(status, statuses),
-                        hash.isEmpty() ? null : mirror(metadata),
+                        mirrorHash.isEmpty() ? null : mirror(metadata),
                         PodResources.of(spec),
                         spec,
                         hasEnded(pod),
@@ -93,16 +91,19 @@ public final class PodReader {
                 LifecycleReader.read(pod),
                 spec.isTooLarge() ? StorageSpec.NONE : StorageSpecReader.read(pod.path("spec")),
                 accepted(metadata),
-                select(metadata.path("annotations"), THRESHOLDS),
+                select(metadata.path("annotations"), THRESHOLD_ANNOTATIONS),
                 isBatch(pod.path("spec")),
                 hasClients(pod.path("spec"))));
     }
 
     private static boolean isBatch(JsonNode spec) {
-        return COMPLETING.contains(text(spec, "restartPolicy"));
+        return BATCH_POLICIES.contains(text(spec, "restartPolicy"));
     }
 
-    /** Batch work often has a port for its metrics or its peers, and a sidecar with a probe. */
+    /**
+     * Returns true if a container has a port or a readiness probe. Batch work needs both in one container, because it
+     * often has a port for its metrics or its peers, and a sidecar with a probe.
+     */
     private static boolean hasClients(JsonNode spec) {
         if (isBatch(spec)) {
             return elements(spec, "containers").stream()
@@ -113,7 +114,7 @@ public final class PodReader {
                 .anyMatch(each -> !each.path("ports").isEmpty() || each.has("readinessProbe"));
     }
 
-    /** @param metadata of a pod, or of a workload's template */
+    /** Returns the ids of the problems that the owner accepts, from the metadata of a pod or a workload's template. */
     public static List<String> accepted(JsonNode metadata) {
         String ids = text(metadata.path("annotations"), Pod.ACCEPT);
         return ids.isEmpty()
@@ -126,16 +127,16 @@ public final class PodReader {
     }
 
     private static Map<String, String> select(JsonNode all, Set<String> keys) {
-        Map<String, String> labels = new HashMap<>();
+        Map<String, String> selected = new HashMap<>();
         for (String key : keys) {
             if (all.has(key)) {
-                labels.put(key, text(all, key));
+                selected.put(key, text(all, key));
             }
         }
-        return Map.copyOf(labels);
+        return Map.copyOf(selected);
     }
 
-    /** The kubelet's own list has static pods instead of their mirrors. */
+    /** Returns true for a static pod or its mirror. The kubelet's own list has static pods instead of mirrors. */
     static boolean isStatic(JsonNode pod) {
         JsonNode annotations = pod.path("metadata").path("annotations");
         return !text(annotations, CONFIG_MIRROR).isEmpty()
@@ -153,12 +154,12 @@ public final class PodReader {
         return new Pod.Mirror(text(metadata, "uid"), ofNode, instant(metadata, "creationTimestamp"));
     }
 
-    private static String onlyContainer(JsonNode spec) {
+    private static String onlyContainerName(JsonNode spec) {
         List<JsonNode> all = elements(spec, "initContainers", "containers", "ephemeralContainers");
         return all.size() == 1 ? text(all.getFirst(), "name") : "";
     }
 
-    /** A container without a state does not count as waiting. Neither does one that was not read. */
+    /** Returns true if all containers wait or have terminated. One without a state, or beyond the limit, may run. */
     private static boolean nothingRuns(JsonNode status, List<JsonNode> statuses) {
         for (JsonNode container : statuses) {
             JsonNode state = container.path("state");
@@ -169,37 +170,36 @@ public final class PodReader {
         return statuses.isEmpty() ? text(status, "phase").equals("Pending") : statuses.size() <= PodLimits.INSTANCES;
     }
 
-    private static Map<String, Pod.Container> containers(JsonNode podSpec, List<JsonNode> statuses) {
+    private static Map<String, Pod.Container> instancesById(JsonNode podSpec, List<JsonNode> statuses) {
         Map<String, Pod.Container> byId = new LinkedHashMap<>();
-        int images = 0;
+        int imageChars = 0;
         for (JsonNode container : statuses) {
             if (container.hasNonNull("name")) {
                 JsonNode state = container.path("state");
-                JsonNode ended = state.path("terminated");
+                JsonNode terminated = state.path("terminated");
                 JsonNode spec = LifecycleReader.named(podSpec, text(container, "name"), "containers", "initContainers");
-                images += image(container).length() + text(container, "imageID").length();
-                boolean withImage = images <= PodLimits.ALL_IMAGES;
-                // Adds ended instances first, so that the current one wins if an id appears twice.
-                put(container.path("lastState").path("terminated"), false, false, spec, container, byId);
-                put(ended, false, false, spec, container, byId);
-                put(state.has("running") ? state.path("running") : ended, true, withImage, spec, container, byId);
+                imageChars += image(container).length() + text(container, "imageID").length();
+                boolean withImage = imageChars <= PodLimits.ALL_IMAGES;
+                // Adds terminated instances first, so that the current one wins if an id appears twice.
+                JsonNode previous = container.path("lastState").path("terminated");
+                JsonNode latest = state.has("running") ? state.path("running") : terminated;
+                putInstance(previous, /* current= */ false, /* withImage= */ false, spec, container, byId);
+                putInstance(terminated, /* current= */ false, /* withImage= */ false, spec, container, byId);
+                putInstance(latest, /* current= */ true, withImage, spec, container, byId);
             }
         }
-        return byId.size() <= PodLimits.INSTANCES ? byId : limited(byId);
+        return byId.size() <= PodLimits.INSTANCES ? byId : limitInstances(byId);
     }
 
-    private static Map<String, Pod.Container> limited(Map<String, Pod.Container> byId) {
+    private static Map<String, Pod.Container> limitInstances(Map<String, Pod.Container> byId) {
         return byId.entrySet().stream()
                 .sorted(Comparator.comparing(each -> !each.getValue().current()))
                 .limit(PodLimits.INSTANCES)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /**
-     * @param state of one instance of the container
-     * @param current false for an ended instance, which may have had another image
-     */
-    private static void put(
+    /** Adds one instance of a container by its id. An instance that is not current may have had another image. */
+    private static void putInstance(
             JsonNode state,
             boolean current,
             boolean withImage,
@@ -210,11 +210,11 @@ public final class PodReader {
         if (id.isEmpty()) {
             return; // not created yet
         }
-        String bare = withoutScheme(id);
-        Pod.Container known = byId.get(bare);
+        String bareId = withoutScheme(id);
+        Pod.Container known = byId.get(bareId);
         Instant startedAt = instant(state, "startedAt");
         byId.put(
-                bare,
+                bareId,
                 new Pod.Container(
                         text(status, "name"),
                         current,
@@ -236,7 +236,7 @@ public final class PodReader {
                 code, text(state, "reason"), instant(state, "finishedAt"), RestartRules.action(spec, code));
     }
 
-    /** Some runtimes report the image's id here if the image is pinned by digest. Then imageID has its name. */
+    /** Returns the image's name. For an image pinned by digest, some runtimes have the name only in imageID. */
     private static String image(JsonNode status) {
         String image = text(status, "image");
         String id = text(status, "imageID");
@@ -248,10 +248,11 @@ public final class PodReader {
         return end < 0 ? id : id.substring(end + 3);
     }
 
+    /** Returns the time in a field; null if it is missing, invalid, or not after the start of 1970. */
     static @Nullable Instant instant(JsonNode object, String field) {
         String text = text(object, field);
         try {
-            Instant instant = text.isEmpty() ? null : parse(text);
+            Instant instant = text.isEmpty() ? null : parseTime(text);
             // For a container that never started, the kubelet writes 1970-01-01 or null.
             return instant == null || instant.getEpochSecond() <= 0 ? null : instant;
         } catch (DateTimeException _) {
@@ -260,11 +261,11 @@ public final class PodReader {
     }
 
     /** Reads the usual format itself, because the JDK's parser allocates over 1 kB for each time. */
-    private static Instant parse(String time) {
-        boolean isUsual = time.length() == TIME.length();
-        for (int i = 0; isUsual && i < TIME.length(); i++) {
+    private static Instant parseTime(String time) {
+        boolean isUsual = time.length() == TIME_FORMAT.length();
+        for (int i = 0; isUsual && i < TIME_FORMAT.length(); i++) {
             char c = time.charAt(i);
-            isUsual = TIME.charAt(i) == (c >= '0' && c <= '9' ? '0' : c);
+            isUsual = TIME_FORMAT.charAt(i) == (c >= '0' && c <= '9' ? '0' : c);
         }
         if (!isUsual) {
             return OffsetDateTime.parse(time).toInstant();

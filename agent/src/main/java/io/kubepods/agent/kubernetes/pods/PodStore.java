@@ -23,10 +23,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last known pods of this node. The API server identifies a pod by its own uid, which is used to add and remove it. A
- * search uses the uid in the name of the pod's cgroup. Several pods may claim that uid, because an annotation is enough to
- * make a pod the mirror of another. For example, a copy of a mirror pod under another name claims it until the kubelet deletes
- * the copy.
+ * Keeps the last known pods of this node. A pod is added and removed by its API uid, but found by the uid in the name
+ * of its cgroup. Several pods may claim one cgroup's uid, because an annotation is enough to make a pod the mirror of
+ * another. For example, a renamed copy of a mirror pod claims the uid until the kubelet deletes the copy.
  *
  * <p>Deleted pods are kept for {@link #GRACE}: their cgroups, and counters derived from them, exist a little longer.
  *
@@ -35,10 +34,13 @@ import org.jspecify.annotations.Nullable;
 class PodStore implements PodSource {
     static final Duration GRACE = Duration.ofMinutes(5);
 
-    /** The API keeps the pods of finished Jobs until they are deleted, by default up to 12,500 (--terminated-pod-gc-threshold). */
+    /**
+     * The most pods kept that have ended or are deleted. The API keeps the pods of finished Jobs until they are
+     * deleted, by default up to 12,500 (--terminated-pod-gc-threshold).
+     */
     static final int MAX_ENDED = 500;
 
-    /** Choosing takes as long for one as for many. */
+    /** How far below {@link #MAX_ENDED} pods are dropped. Choosing many takes no longer than choosing one. */
     private static final int DROPPED_AT_ONCE = 50;
 
     private static final FairShare<Claim> FAIR =
@@ -48,15 +50,18 @@ class PodStore implements PodSource {
 
     /** First the pod whose own uid it is, then a mirror pod owned by a node, then any other. */
     static final Comparator<Pod> BY_OWNER = Comparator.comparingInt(pod -> {
+        if (pod.uid().equals(pod.apiUid())) {
+            return 0;
+        }
         Pod.Mirror mirror = pod.info().mirror();
-        return pod.uid().equals(pod.apiUid()) ? 0 : mirror != null && mirror.ofNode() ? 1 : 2;
+        return mirror != null && mirror.ofNode() ? 1 : 2;
     });
 
     /** The oldest pod first, because a copy has the same owner as the original. The uid makes the order unambiguous. */
     static final Comparator<Pod> BY_AGE =
             Comparator.comparing(PodStore::createdAt).thenComparing(Pod::apiUid);
 
-    /** Existing pods come before deleted ones, because a deleted mirror pod is created again with the same hash. */
+    /** The best claim first. Existing pods precede deleted ones, because a mirror is recreated with the same hash. */
     private static final Comparator<Claim> PRECEDENCE = Comparator.comparing(Claim::pod, BY_OWNER)
             .thenComparing(Claim::isDeleted)
             .thenComparing(Claim::pod, BY_AGE);
@@ -64,25 +69,30 @@ class PodStore implements PodSource {
     final LongSupplier nanos;
     private final Map<String, Claim> byApiUid = new HashMap<>();
 
-    /** The same claims by the uid of the cgroup. */
-    private final Map<String, List<Claim>> claims = new HashMap<>();
+    /** All claims by the uid of the cgroup. */
+    private final Map<String, List<Claim>> claimsByUid = new HashMap<>();
 
-    /** Those of pods that were deleted, the oldest first. */
-    private final List<Claim> deleted = new ArrayList<>();
+    /** The claims of deleted pods, the oldest first. */
+    private final List<Claim> deletedClaims = new ArrayList<>();
 
     /** The pod to use for each cgroup's uid. */
     final Map<String, Pod> byUid = new ConcurrentHashMap<>();
 
     /** The uids of the last changes, each at the index of its generation. Null stands for the node. */
-    private final @Nullable String[] changes = new String[REMEMBERED_CHANGES];
+    private final @Nullable String[] changedUids = new String[REMEMBERED_CHANGES];
 
-    private int ended;
-    private long dropped;
+    private int endedOrDeletedCount;
+    private long droppedCount;
 
     private volatile NodeStatus node = NodeStatus.UNKNOWN;
     private final AtomicLong generation = new AtomicLong();
 
-    /** @param deletedAt null if the API server still has the pod */
+    /**
+     * A pod that claims a cgroup's uid.
+     *
+     * @param deletedAt null if the API server still has the pod
+     * @param earlier an earlier version of the pod with terminations that later versions hide; null if there is none
+     */
     private record Claim(
             Pod pod, @Nullable Long deletedAt, @Nullable Pod earlier) {
         boolean isDeleted() {
@@ -93,7 +103,7 @@ class PodStore implements PodSource {
             return isDeleted() || pod.info().hasEnded();
         }
 
-        /** A pod that was deleted while it ran may still have its cgroup, so it counts as new. */
+        /** Returns the time of the last exit. A pod deleted while it ran counts as new: its cgroup may exist. */
         Instant endedAt() {
             return pod.lastExit().orElse(pod.info().hasEnded() ? Instant.MIN : Instant.MAX);
         }
@@ -124,14 +134,14 @@ class PodStore implements PodSource {
     }
 
     @Override
-    public synchronized @Nullable Set<String> changedSince(long seen) {
+    public synchronized @Nullable Set<String> changedSince(long seenGeneration) {
         long latest = generation.get();
-        if (seen < 0 || latest - seen > REMEMBERED_CHANGES) {
+        if (seenGeneration < 0 || latest - seenGeneration > REMEMBERED_CHANGES) {
             return null;
         }
         Set<String> uids = new HashSet<>();
-        for (long each = seen; each < latest; each++) {
-            String uid = changes[(int) (each % REMEMBERED_CHANGES)];
+        for (long each = seenGeneration; each < latest; each++) {
+            String uid = changedUids[(int) (each % REMEMBERED_CHANGES)];
             if (uid != null) {
                 uids.add(uid);
             }
@@ -139,8 +149,8 @@ class PodStore implements PodSource {
         return uids;
     }
 
-    private void changed(@Nullable String uid) {
-        changes[(int) (generation.getAndIncrement() % REMEMBERED_CHANGES)] = uid;
+    private void recordChange(@Nullable String uid) {
+        changedUids[(int) (generation.getAndIncrement() % REMEMBERED_CHANGES)] = uid;
     }
 
     @Override
@@ -158,35 +168,35 @@ class PodStore implements PodSource {
     synchronized void setNode(NodeStatus status) {
         if (!status.equals(node)) {
             node = status;
-            changed(null);
+            recordChange(/* uid= */ null);
         }
     }
 
     synchronized void put(Pod pod) {
-        add(claim(pod, null));
+        add(newClaim(pod, /* deletedAt= */ null));
         limitEnded();
     }
 
     /** Marks a pod as deleted. The argument is its last state. */
     synchronized void remove(Pod pod) {
-        add(deleted(pod));
+        add(deletedClaim(pod));
         limitEnded();
     }
 
-    private Claim deleted(Pod pod) {
-        return claim(pod.ending(), nanos.getAsLong());
+    private Claim deletedClaim(Pod pod) {
+        return newClaim(pod.ending(), nanos.getAsLong());
     }
 
-    private Claim claim(Pod pod, @Nullable Long deletedAt) {
+    private Claim newClaim(Pod pod, @Nullable Long deletedAt) {
         Claim last = byApiUid.get(pod.apiUid());
         if (last == null) {
             return new Claim(pod, deletedAt, null);
         }
         boolean startsDeletion =
                 pod.lifecycle().isDeleted() && !last.pod.lifecycle().isDeleted();
-        boolean keepsLast =
+        boolean hidesTerminations =
                 last.pod.restartsAll() || (startsDeletion && last.pod.lastExit().isPresent());
-        return new Claim(pod, deletedAt, keepsLast ? last.pod : last.earlier);
+        return new Claim(pod, deletedAt, hidesTerminations ? last.pod : last.earlier);
     }
 
     @Override
@@ -197,7 +207,7 @@ class PodStore implements PodSource {
 
     /** If too many pods have ended, the namespace with the most loses those that ended first. */
     private void limitEnded() {
-        if (ended <= MAX_ENDED) {
+        if (endedOrDeletedCount <= MAX_ENDED) {
             return;
         }
         List<Claim> newestFirst = byApiUid.values().stream()
@@ -208,25 +218,25 @@ class PodStore implements PodSource {
                 .collect(Collectors.toCollection(ArrayList::new));
         for (Claim claim : FAIR.trim(newestFirst, MAX_ENDED - DROPPED_AT_ONCE)) {
             drop(claim);
-            dropped++;
+            droppedCount++;
         }
     }
 
     /** The number of ended or deleted pods that were forgotten early. */
     public synchronized long dropped() {
-        return dropped;
+        return droppedCount;
     }
 
     /** Replaces all pods. Known pods that are not in the list are marked as deleted. */
     synchronized void replaceAll(Collection<Pod> pods) {
         Set<String> listed = new HashSet<>();
         for (Pod pod : pods) {
-            add(claim(pod, null));
+            add(newClaim(pod, /* deletedAt= */ null));
             listed.add(pod.apiUid());
         }
         for (Claim claim : List.copyOf(byApiUid.values())) {
             if (!claim.isDeleted() && !listed.contains(claim.pod().apiUid())) {
-                add(deleted(claim.pod()));
+                add(deletedClaim(claim.pod()));
             }
         }
         limitEnded();
@@ -235,63 +245,63 @@ class PodStore implements PodSource {
     /** Removes pods that were deleted long enough ago. */
     synchronized void expire() {
         long now = nanos.getAsLong();
-        while (!deleted.isEmpty() && deleted.getFirst().isExpired(now)) {
-            drop(deleted.getFirst());
+        while (!deletedClaims.isEmpty() && deletedClaims.getFirst().isExpired(now)) {
+            drop(deletedClaims.getFirst());
         }
     }
 
     private void add(Claim claim) {
         Claim last = byApiUid.put(claim.pod().apiUid(), claim);
-        claims.computeIfAbsent(claim.pod().uid(), _ -> new ArrayList<>(1)).add(claim);
-        ended += claim.isOver() ? 1 : 0;
+        claimsByUid.computeIfAbsent(claim.pod().uid(), _ -> new ArrayList<>(1)).add(claim);
+        endedOrDeletedCount += claim.isOver() ? 1 : 0;
         if (claim.isDeleted()) {
-            deleted.add(claim);
+            deletedClaims.add(claim);
         }
         if (last != null) {
-            release(last);
+            removeFromIndexes(last);
         }
-        choose(claim.pod().uid());
+        choosePodFor(claim.pod().uid());
     }
 
     private void drop(Claim claim) {
         byApiUid.remove(claim.pod().apiUid());
-        release(claim);
+        removeFromIndexes(claim);
     }
 
-    @SuppressWarnings("ReferenceEquality") // the claim that replaces it may be equal
-    private void release(Claim claim) {
+    @SuppressWarnings("ReferenceEquality") // the new claim of the same pod may be equal
+    private void removeFromIndexes(Claim claim) {
         String uid = claim.pod().uid();
-        List<Claim> ofUid = Objects.requireNonNull(claims.get(uid));
+        List<Claim> ofUid = Objects.requireNonNull(claimsByUid.get(uid));
         ofUid.removeIf(each -> each == claim);
         if (ofUid.isEmpty()) {
-            claims.remove(uid);
+            claimsByUid.remove(uid);
         }
         if (claim.isDeleted()) {
-            deleted.removeIf(each -> each == claim);
+            deletedClaims.removeIf(each -> each == claim);
         }
-        ended -= claim.isOver() ? 1 : 0;
-        choose(uid);
+        endedOrDeletedCount -= claim.isOver() ? 1 : 0;
+        choosePodFor(uid);
     }
 
-    private void choose(String uid) {
-        List<Claim> ofUid = claims.get(uid);
-        set(uid, ofUid == null ? null : Collections.min(ofUid, PRECEDENCE).pod());
+    private void choosePodFor(String uid) {
+        List<Claim> ofUid = claimsByUid.get(uid);
+        setChosenPod(uid, ofUid == null ? null : Collections.min(ofUid, PRECEDENCE).pod());
     }
 
-    private void set(String uid, @Nullable Pod pod) {
+    private void setChosenPod(String uid, @Nullable Pod pod) {
         Pod before = pod == null ? byUid.remove(uid) : byUid.put(uid, pod);
         if (!Objects.equals(before, pod)) {
-            changed(uid);
+            recordChange(uid);
         }
     }
 
-    /** @param chosen by the uid in the name of their cgroup */
+    /** Replaces the pods that {@link #find} returns, without claims. The keys are the uids of their cgroups. */
     synchronized void setPods(Map<String, Pod> chosen) {
         for (String uid : byUid.keySet()) {
             if (!chosen.containsKey(uid)) {
-                set(uid, null);
+                setChosenPod(uid, null);
             }
         }
-        chosen.forEach(this::set);
+        chosen.forEach(this::setChosenPod);
     }
 }

@@ -24,13 +24,13 @@ import org.slf4j.LoggerFactory;
 public final class PodWatcher extends PodStore implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PodWatcher.class);
 
-    private static final Duration FIRST_DELAY = Duration.ofMillis(200);
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(200);
 
-    /** Limits how long names are missing after an unreachable server is back. */
+    /** The longest wait for an unreachable server. It limits how long names are missing after the server is back. */
     private static final Duration MAX_RECONNECT_DELAY = Duration.ofSeconds(4);
 
-    /** A server that answers with errors gets fewer requests. */
-    private static final Duration MAX_DELAY = Duration.ofSeconds(30);
+    /** The longest wait for a server that answers with errors, and so should get fewer requests. */
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(30);
 
     private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(2);
 
@@ -42,14 +42,14 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
 
     private final ApiClient client;
-    private final Duration jitter;
+    private final Duration maxStartDelay;
     final WatchErrors errors;
     final ListWatch pods;
     final NodeStatusReader node;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "pod-watch");
 
-    /** Waits. Tests replace it before the start. */
+    /** How the loop waits. Tests replace it before the start. */
     Pause pause = (time, closed) -> closed.await(time.toNanos(), NANOSECONDS);
 
     /** The number of failures since the last stable watch. A single good response does not reset it. */
@@ -63,7 +63,7 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
 
     @FunctionalInterface
     interface Pause {
-        /** @param closed ends the wait when it opens */
+        /** Waits for this time, or until {@code closed} opens. */
         void pause(Duration time, CountDownLatch closed) throws InterruptedException;
     }
 
@@ -75,18 +75,20 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
     }
 
     /**
+     * Creates a watcher, which sends no request until {@link #start}.
+     *
      * @param labels the keys of the labels to keep
-     * @param jitter the first list waits for a random part of this time, because a rollout starts many agents at once
+     * @param maxStartDelay the first list waits for a random part of this time, as a rollout starts many agents
      */
     public PodWatcher(
             ApiClient client,
             String nodeName,
             Set<String> labels,
             KubeletAccess kubelet,
-            Duration jitter,
+            Duration maxStartDelay,
             LongSupplier nanos) {
         super(nanos);
-        this.jitter = jitter;
+        this.maxStartDelay = maxStartDelay;
         this.client = client;
         errors = new WatchErrors(nanos);
         pods = new ListWatch(client::get, nodeName, labels, this, errors);
@@ -122,6 +124,7 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
         return pods.isUp;
     }
 
+    /** Returns why pods may be missing or outdated; "" if no reason is known. */
     @Override
     public String problem() {
         if (isUp()) {
@@ -150,16 +153,16 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
 
     private void run() {
         try {
-            pause(randomTime(Duration.ZERO, jitter));
+            pause(randomTime(Duration.ZERO, maxStartDelay));
             while (!isClosed()) {
                 try {
                     listAndWatch();
                 } catch (ApiException e) {
-                    handle(e);
+                    reportAndWait(e);
                 } catch (IOException | RuntimeException e) {
                     // Unexpected content ends this attempt, but never the loop.
                     log.debug("Cannot read a response.", e);
-                    handle(new ApiException(Reason.MALFORMED, ErrorMessages.of(e), e));
+                    reportAndWait(new ApiException(Reason.MALFORMED, ErrorMessages.of(e), e));
                 }
             }
         } catch (InterruptedException _) {
@@ -189,22 +192,22 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
                     Reason.SHORT_WATCH,
                     "The API server at " + client.url() + ", or a proxy, ended a watch of pods after "
                             + pods.lastWatchDuration.toSeconds() + " s. A watch should last for minutes.",
-                    MAX_DELAY);
+                    MAX_RETRY_DELAY);
         }
     }
 
-    private static boolean isStable(Duration watch) {
-        return watch.compareTo(STABLE_AFTER) >= 0;
+    private static boolean isStable(Duration watchDuration) {
+        return watchDuration.compareTo(STABLE_AFTER) >= 0;
     }
 
-    private void logRecovery(Duration watch) {
-        if (errorLogged && isStable(watch)) {
+    private void logRecovery(Duration watchDuration) {
+        if (errorLogged && isStable(watchDuration)) {
             errorLogged = false;
             log.info("Watching pods on {} again.", client.url());
         }
     }
 
-    private void handle(ApiException e) throws InterruptedException {
+    private void reportAndWait(ApiException e) throws InterruptedException {
         Reason reason = e.reason();
         if (needsList(e)) {
             pods.resourceVersion = null;
@@ -218,7 +221,7 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
             return;
         }
         boolean isUnreachable = reason == Reason.CONNECTION || reason == Reason.TOKEN;
-        countAndWait(reason, message, isUnreachable ? MAX_RECONNECT_DELAY : MAX_DELAY);
+        countAndWait(reason, message, isUnreachable ? MAX_RECONNECT_DELAY : MAX_RETRY_DELAY);
         pause(e.retryAfter().compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : e.retryAfter());
     }
 
@@ -242,12 +245,13 @@ public final class PodWatcher extends PodStore implements AutoCloseable {
     }
 
     /**
-     * Doubles with each failure. A random part is subtracted, because all agents of a cluster see the same failure at once.
+     * Returns the wait before the next attempt. It doubles with each failure, up to {@code max}. Up to half is taken
+     * off at random, because all agents of a cluster see a failure at once. 3 failures give 400 to 800 ms.
      *
      * @param failures in a row, at least 1
      */
     static Duration retryDelay(int failures, Duration max) {
-        Duration delay = FIRST_DELAY.multipliedBy(1L << Math.min(failures - 1, 10));
+        Duration delay = FIRST_RETRY_DELAY.multipliedBy(1L << Math.min(failures - 1, 10));
         Duration limited = delay.compareTo(max) < 0 ? delay : max;
         return randomTime(limited.dividedBy(2), limited);
     }

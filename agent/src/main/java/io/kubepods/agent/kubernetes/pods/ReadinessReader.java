@@ -17,19 +17,20 @@ import tools.jackson.databind.JsonNode;
 /** Reads which containers of a pod are not ready, and how long they may take. */
 final class ReadinessReader {
     /** The reasons of a container that waits without an error. */
-    private static final Set<String> STARTING =
+    private static final Set<String> STARTING_REASONS =
             Set.of("", "ContainerCreating", "PodInitializing", "RestartingAllContainers");
 
-    /** For volumes, the network and the image, and for a load balancer to open a readiness gate. */
+    /** The time allowed for volumes, the network and the image, or for a load balancer to open a readiness gate. */
     private static final int SETUP_SECONDS = 120;
 
-    /** A readiness probe sets no deadline for the start. This is its default period times its default threshold. */
+    /** The least time for a start. A readiness probe sets no deadline, so this is its default period × threshold. */
     private static final int MIN_START_SECONDS = 30;
 
     private static final int STATUS_DELAY_SECONDS = 10;
 
     private ReadinessReader() {}
 
+    /** Returns what keeps the pod from being ready; empty if it is ready, has ended or is being deleted. */
     static List<Unready> read(JsonNode pod) {
         JsonNode status = pod.path("status");
         JsonNode ready = find(status, "conditions", "type", "Ready");
@@ -40,30 +41,7 @@ final class ReadinessReader {
                 || pod.path("metadata").hasNonNull("deletionTimestamp")) {
             return List.of();
         }
-        List<Unready> found = new ArrayList<>();
-        Instant lastChange = since;
-        for (JsonNode container : elements(status, "initContainerStatuses", "containerStatuses")) {
-            JsonNode spec = specOf(pod, text(container, "name"));
-            boolean isInit = !find(pod.path("spec"), "initContainers", "name", text(container, "name"))
-                    .isMissingNode();
-            boolean mustEnd = isInit && !text(spec, "restartPolicy").equals("Always");
-            JsonNode state = container.path("state");
-            Instant startedAt = instant(state.path("running"), "startedAt");
-            if (state.has("waiting")) {
-                found.add(waiting(container, lastChange));
-            } else if (startedAt != null && !mustEnd && !container.path("ready").asBoolean(true)) {
-                found.add(running(spec, since, startedAt));
-            }
-            boolean isDone = mustEnd
-                    ? state.path("terminated").path("exitCode").asInt(1) == 0
-                    : container.path("started").asBoolean(false);
-            if (isInit && !isDone) {
-                break; // the others wait for it
-            }
-            if (isInit) {
-                lastChange = later(later(lastChange, startedAt), instant(state.path("terminated"), "finishedAt"));
-            }
-        }
+        List<Unready> found = unreadyContainers(pod, since);
         if (text(ready, "reason").equals("ReadinessGatesNotReady")) {
             JsonNode containers = find(status, "conditions", "type", "ContainersReady");
             Instant containersReady = later(since, instant(containers, "lastTransitionTime"));
@@ -72,12 +50,42 @@ final class ReadinessReader {
         return List.copyOf(found.subList(0, Math.min(found.size(), PodLimits.UNREADY)));
     }
 
+    /** Returns the unready containers of a pod that is unready since this time, up to an unfinished init container. */
+    private static List<Unready> unreadyContainers(JsonNode pod, Instant since) {
+        JsonNode status = pod.path("status");
+        List<Unready> found = new ArrayList<>();
+        Instant lastChange = since;
+        for (JsonNode container : elements(status, "initContainerStatuses", "containerStatuses")) {
+            JsonNode spec = specOf(pod, text(container, "name"));
+            boolean isInit = !find(pod.path("spec"), "initContainers", "name", text(container, "name"))
+                    .isMissingNode();
+            boolean mustTerminate = isInit && !text(spec, "restartPolicy").equals("Always");
+            JsonNode state = container.path("state");
+            Instant startedAt = instant(state.path("running"), "startedAt");
+            if (state.has("waiting")) {
+                found.add(unreadyWhileWaiting(container, lastChange));
+            } else if (startedAt != null && !mustTerminate && !container.path("ready").asBoolean(true)) {
+                found.add(unreadyWhileRunning(spec, since, startedAt));
+            }
+            boolean isDone = mustTerminate
+                    ? state.path("terminated").path("exitCode").asInt(1) == 0
+                    : container.path("started").asBoolean(false);
+            if (isInit && !isDone) {
+                break; // the later containers wait for this one
+            }
+            if (isInit) {
+                lastChange = later(later(lastChange, startedAt), instant(state.path("terminated"), "finishedAt"));
+            }
+        }
+        return found;
+    }
+
     private static JsonNode specOf(JsonNode pod, String name) {
         JsonNode main = find(pod.path("spec"), "containers", "name", name);
         return main.isMissingNode() ? find(pod.path("spec"), "initContainers", "name", name) : main;
     }
 
-    private static Unready waiting(JsonNode container, Instant lastChange) {
+    private static Unready unreadyWhileWaiting(JsonNode container, Instant lastChange) {
         String reason = text(container.path("state").path("waiting"), "reason");
         Instant since = Objects.requireNonNullElse(
                 instant(container.path("lastState").path("terminated"), "finishedAt"), lastChange);
@@ -85,28 +93,29 @@ final class ReadinessReader {
                 text(container, "name"),
                 reason,
                 since,
-                STARTING.contains(reason) ? since.plusSeconds(SETUP_SECONDS) : since);
+                STARTING_REASONS.contains(reason) ? since.plusSeconds(SETUP_SECONDS) : since);
     }
 
-    private static Unready running(JsonNode spec, Instant since, Instant startedAt) {
+    private static Unready unreadyWhileRunning(JsonNode spec, Instant since, Instant startedAt) {
         // After a kill by the kubelet, the condition changes only when the next instance runs.
-        int delay = spec.path("readinessProbe").path("initialDelaySeconds").asInt(0);
-        if (since.isAfter(startedAt.plusSeconds(STATUS_DELAY_SECONDS).plusSeconds(delay))) {
+        int probeDelaySeconds = spec.path("readinessProbe").path("initialDelaySeconds").asInt(0);
+        if (since.isAfter(startedAt.plusSeconds(STATUS_DELAY_SECONDS).plusSeconds(probeDelaySeconds))) {
             return new Unready(text(spec, "name"), null, since, since); // it has been ready
         }
-        long seconds = allowance(spec.path("startupProbe")) + allowance(spec.path("readinessProbe"));
+        long seconds = allowedSeconds(spec.path("startupProbe")) + allowedSeconds(spec.path("readinessProbe"));
         return new Unready(
                 text(spec, "name"), null, startedAt, startedAt.plusSeconds(Math.max(MIN_START_SECONDS, seconds)));
     }
 
-    private static long allowance(JsonNode probe) {
-        int attempt = Math.max(
+    /** Returns the time that a probe may take, which is 0 + 10 × 3 = 30 s with the defaults; 0 without a probe. */
+    private static long allowedSeconds(JsonNode probe) {
+        int attemptSeconds = Math.max(
                 probe.path("timeoutSeconds").asInt(1),
                 probe.path("periodSeconds").asInt(10));
         long attempts = Math.max(
                 probe.path("failureThreshold").asInt(3),
                 probe.path("successThreshold").asInt(1));
-        long seconds = probe.path("initialDelaySeconds").asInt(0) + attempt * attempts;
+        long seconds = probe.path("initialDelaySeconds").asInt(0) + attemptSeconds * attempts;
         return probe.isMissingNode() ? 0 : Math.clamp(seconds, 0, Integer.MAX_VALUE);
     }
 

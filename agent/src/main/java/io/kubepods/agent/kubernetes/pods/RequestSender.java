@@ -7,6 +7,6 @@ import io.kubepods.agent.kubernetes.kube.ResponseBody;
 /** Sends GET requests. Tests replace this interface. */
 @FunctionalInterface
 interface RequestSender {
-    /** Waits for the start of the response. */
+    /** Sends the request, and returns the body as soon as the response starts. */
     ResponseBody get(ApiRequest request) throws ApiException, InterruptedException;
 }

@@ -18,19 +18,19 @@ import tools.jackson.databind.node.MissingNode;
 
 /** A container's {@code restartPolicyRules}. They are applied while the pod is read, and are not kept. */
 final class RestartRules {
-    private static final int MAX_CODE = 255;
+    private static final int MAX_EXIT_CODE = 255;
 
     static final JsonFilter FIELDS = list(
             object().with(value(PodLimits.WORD), "action")
                     .with(
-                            object().with(value(PodLimits.WORD), "operator").with(RestartRules::codes, "values"),
+                            object().with(value(PodLimits.WORD), "operator").with(RestartRules::readCodes, "values"),
                             "exitCodes"),
             PodLimits.RESTART_RULES);
 
     private RestartRules() {}
 
-    /** Keeps one bit for each exit code. */
-    private static JsonNode codes(JsonParser parser) {
+    /** Reads a list of exit codes into a binary node, with one bit for each code. */
+    private static JsonNode readCodes(JsonParser parser) {
         if (parser.currentToken() != JsonToken.START_ARRAY) {
             parser.skipChildren();
             return MissingNode.getInstance();
@@ -39,7 +39,7 @@ final class RestartRules {
         BitSet codes = new BitSet();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             int code = number.read(parser).asInt(-1);
-            if (code >= 0 && code <= MAX_CODE) {
+            if (code >= 0 && code <= MAX_EXIT_CODE) {
                 codes.set(code);
             }
         }

@@ -36,13 +36,13 @@ final class RuntimeSettingsReader {
     private static final JsonFilter SOURCE =
             object().with(object().with(WORD, "containerName", "resource", "divisor"), "resourceFieldRef");
 
-    static final JsonFilter ENV = list(RuntimeSettingsReader::variable, PodLimits.RUNTIME_VARIABLES);
+    static final JsonFilter ENV = list(RuntimeSettingsReader::readVariable, PodLimits.RUNTIME_VARIABLES);
 
-    /** Joins a list of words. A script for sh -c is split like them. */
-    static final JsonFilter WORDS = RuntimeSettingsReader::join;
+    /** Joins command or args into one text, so that a script for sh -c is later split into words like them. */
+    static final JsonFilter WORDS = RuntimeSettingsReader::joinWords;
 
-    /** The runtimes read these themselves. A later one overrides an earlier one. */
-    private static final List<String> READ = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "NODE_OPTIONS");
+    /** The variables that the runtimes read themselves. A later one overrides an earlier one. */
+    private static final List<String> RUNTIME_READS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "NODE_OPTIONS");
 
     private static final String OVERRIDES = "_JAVA_OPTIONS";
 
@@ -51,11 +51,11 @@ final class RuntimeSettingsReader {
             Pattern.compile("\\w*(JAVA|JVM|CATALINA|HEAP)_(OPTS|ARGS|OPTIONS|FLAGS)\\w*");
 
     /** Parts of the names above, and of those that options may refer to: -Xmx$(HEAP_SIZE). */
-    private static final String[] WANTED = {
+    private static final String[] WANTED_NAME_PARTS = {
         "JAVA", "JVM", "CATALINA", "NODE_OPTIONS", "HEAP", "MEM", "XMX", "RAM_", "CPU"
     };
 
-    private static final Map<String, Option> SINGLE = Map.of(
+    private static final Map<String, Option> SINGLE_OPTION_VARIABLES = Map.of(
             "GOMEMLIMIT", Option.GO_MEMORY,
             "GOMAXPROCS", Option.GO_PROCESSORS,
             "DOTNET_GCHeapHardLimit", Option.DOTNET_HEAP,
@@ -64,25 +64,25 @@ final class RuntimeSettingsReader {
             "COMPlus_GCHeapHardLimitPercent", Option.DOTNET_HEAP_PERCENTAGE,
             "DOTNET_PROCESSOR_COUNT", Option.DOTNET_PROCESSORS);
 
-    /** The images of Redis Stack, Valkey and Bitnami pass these on. */
+    /** The variables that the images of Redis Stack, Valkey and Bitnami pass on as arguments. */
     private static final List<String> REDIS_FLAGS = List.of("REDIS_ARGS", "REDIS_EXTRA_FLAGS", "VALKEY_EXTRA_FLAGS");
 
     private static final String MEMCACHED_DEFAULT_MIB = "64";
 
-    /** Kubernetes expands $(NAME), and a shell the other two forms. */
+    /** A reference to a variable. Kubernetes expands $(NAME), and a shell the two forms with braces and without. */
     private static final Pattern REFERENCE = Pattern.compile("\\$(\\(\\w+\\)|\\{\\w+}|\\w+)");
 
     private final JsonNode container;
     private final int memoryFactor;
-    private final Map<String, String> values = new HashMap<>();
+    private final Map<String, String> envValues = new HashMap<>();
 
     private RuntimeSettingsReader(JsonNode container, int memoryFactor) {
         this.container = container;
         this.memoryFactor = memoryFactor;
     }
 
-    /** Skips the values of other variables, which are most of a pod's spec. */
-    private static JsonNode variable(JsonParser parser) {
+    /** Reads one entry of env; a missing node unless it is wanted or has a resourceFieldRef. */
+    private static JsonNode readVariable(JsonParser parser) {
         JsonNode name = MissingNode.getInstance();
         JsonNode value = name;
         JsonNode source = name;
@@ -97,7 +97,7 @@ final class RuntimeSettingsReader {
             } else if (field.equals("valueFrom")) {
                 source = SOURCE.read(parser);
             } else {
-                parser.skipChildren();
+                parser.skipChildren(); // also the values of unwanted variables, which are most of a pod's spec
             }
         }
         parser.skipChildren();
@@ -109,15 +109,15 @@ final class RuntimeSettingsReader {
     }
 
     private static boolean isWanted(String name) {
-        for (String part : WANTED) {
+        for (String part : WANTED_NAME_PARTS) {
             if (name.contains(part)) {
                 return true;
             }
         }
-        return SINGLE.containsKey(name) || REDIS_FLAGS.contains(name);
+        return SINGLE_OPTION_VARIABLES.containsKey(name) || REDIS_FLAGS.contains(name);
     }
 
-    private static JsonNode join(JsonParser parser) {
+    private static JsonNode joinWords(JsonParser parser) {
         if (parser.currentToken() != JsonToken.START_ARRAY) {
             parser.skipChildren();
             return MissingNode.getInstance();
@@ -133,19 +133,20 @@ final class RuntimeSettingsReader {
         return JsonNodeFactory.instance.stringNode(all.toString());
     }
 
-    /** @param container was parsed with {@link PodFields} */
+    /** Reads the options of a container that was parsed with {@link PodFields}. */
     static RuntimeSettings read(JsonNode container) {
         int variables = container.path("env").size();
         if (variables > PodLimits.RUNTIME_VARIABLES
                 || (variables == 0 && !container.has("command") && !container.has("args"))) {
             return RuntimeSettings.NONE;
         }
-        RuntimeSettings settings = new RuntimeSettingsReader(container, 1).read();
+        RuntimeSettings settings = new RuntimeSettingsReader(container, /* memoryFactor= */ 1).read();
         if (settings.equals(RuntimeSettings.NONE)) {
             return RuntimeSettings.NONE;
         }
+        // An option follows the memory limit if it changes when the memory amounts are doubled.
         boolean followsLimit = container.path("env").findValue("valueFrom") != null
-                && !settings.equals(new RuntimeSettingsReader(container, 2).read());
+                && !settings.equals(new RuntimeSettingsReader(container, /* memoryFactor= */ 2).read());
         return new RuntimeSettings(settings.environment(), settings.launch(), settings.overrides(), followsLimit);
     }
 
@@ -155,51 +156,52 @@ final class RuntimeSettingsReader {
         for (JsonNode variable : container.path("env")) {
             String name = text(variable, "name");
             String value = variable.has("valueFrom")
-                    ? limit(variable.path("valueFrom").path("resourceFieldRef"))
-                    : expand(text(variable, "value"));
-            values.put(name, value);
-            Option option = SINGLE.get(name);
+                    ? resourceValue(variable.path("valueFrom").path("resourceFieldRef"))
+                    : expandVariables(text(variable, "value"));
+            envValues.put(name, value);
+            Option option = SINGLE_OPTION_VARIABLES.get(name);
             if (option != null) {
                 environment.put(option, OptionParser.ofVariable(option, value));
-            } else if (PASSED_ON.matcher(name).matches() && !READ.contains(name) && !name.equals(OVERRIDES)) {
+            } else if (PASSED_ON.matcher(name).matches() && !RUNTIME_READS.contains(name) && !name.equals(OVERRIDES)) {
                 passedOn.append(value).append(' ');
             }
         }
-        READ.forEach(name -> environment.putAll(options(name)));
-        if (!options(Option.SINCE_JAVA_9.text()).isEmpty()) {
+        RUNTIME_READS.forEach(name -> environment.putAll(optionsInVariable(name)));
+        if (!optionsInVariable(Option.SINCE_JAVA_9.text()).isEmpty()) {
             environment.put(Option.SINCE_JAVA_9, 1.0);
         }
-        List<String> command = words(expand(text(container, "command") + text(container, "args")));
-        environment.putAll(ofCache(command));
-        Map<Option, Double> launch = ofCommand(command);
+        List<String> command = words(expandVariables(text(container, "command") + text(container, "args")));
+        environment.putAll(cacheOptions(command));
+        Map<Option, Double> launch = commandOptions(command);
         return new RuntimeSettings(
                 Map.copyOf(environment),
                 launch != null ? launch : OptionParser.ofOptions(words(passedOn.toString())),
-                options(OVERRIDES),
-                false);
+                optionsInVariable(OVERRIDES),
+                /* followsLimit= */ false);
     }
 
-    /** A hidden value says nothing about the heap of another runtime. */
-    private Map<Option, Double> options(String variable) {
-        Map<Option, Double> found = new HashMap<>(OptionParser.ofOptions(words(values.getOrDefault(variable, ""))));
+    private Map<Option, Double> optionsInVariable(String variable) {
+        Map<Option, Double> found = new HashMap<>(OptionParser.ofOptions(words(envValues.getOrDefault(variable, ""))));
+        // A hidden value, such as a Secret's, says nothing about the heap of another runtime.
         found.remove(variable.equals("NODE_OPTIONS") ? Option.MAX_HEAP : Option.OLD_SPACE);
         return Map.copyOf(found);
     }
 
-    private Map<Option, Double> ofCache(List<String> command) {
+    /** Returns the options that set the size of a cache such as Memcached or Redis. */
+    private Map<Option, Double> cacheOptions(List<String> command) {
         boolean isMemcached = text(container, "image").contains("memcached")
                 || command.stream().anyMatch(word -> word.endsWith("memcached"));
         // Only a command shows that no script sets another size.
-        String byDefault =
+        String defaultMib =
                 !command.isEmpty() && command.getFirst().endsWith("memcached") ? MEMCACHED_DEFAULT_MIB : HIDDEN;
-        List<String> all = new ArrayList<>(List.of("-m", values.getOrDefault("MEMCACHED_CACHE_SIZE", byDefault)));
+        List<String> all = new ArrayList<>(List.of("-m", envValues.getOrDefault("MEMCACHED_CACHE_SIZE", defaultMib)));
         all.addAll(command);
-        REDIS_FLAGS.forEach(name -> all.addAll(words(values.getOrDefault(name, ""))));
+        REDIS_FLAGS.forEach(name -> all.addAll(words(envValues.getOrDefault(name, ""))));
         return CacheOptions.of(all, isMemcached);
     }
 
-    /** Returns null if the spec does not show the runtime's arguments. */
-    private @Nullable Map<Option, Double> ofCommand(List<String> words) {
+    /** Returns the options in the runtime's arguments; null if the spec does not show these arguments. */
+    private @Nullable Map<Option, Double> commandOptions(List<String> words) {
         for (int i = words.size() - 1; i >= 0; i--) {
             if (OptionParser.isRuntime(words.get(i)) && i + 1 < words.size()) {
                 return OptionParser.ofArguments(words.subList(i + 1, words.size()));
@@ -210,17 +212,21 @@ final class RuntimeSettingsReader {
         return ofArgs.values().stream().anyMatch(value -> value > 0) ? ofArgs : null;
     }
 
-    /** The kubelet rounds up. Without a limit it gives the node's size (ExtractResourceValueByContainerNameAndNodeAllocatable). */
-    private String limit(JsonNode reference) {
+    /**
+     * Returns the value of a resourceFieldRef, rounded up as by the kubelet: 1Gi with the divisor 1Mi gives 1024.
+     * Returns HIDDEN for another container's resource, and for a missing amount. Without a limit, the kubelet gives the
+     * node's size (ExtractResourceValueByContainerNameAndNodeAllocatable).
+     */
+    private String resourceValue(JsonNode reference) {
         String resource = text(reference, "resource");
-        String of = text(reference, "containerName");
+        String containerName = text(reference, "containerName");
         String[] path = resource.split("\\.", 2);
         BigDecimal amount = path.length < 2
                 ? null
                 : QuantityReader.amount(
                         container.path("resources").path(path[0]).path(path[1]));
         BigDecimal divisor = QuantityReader.amount(reference.path("divisor"));
-        if (amount == null || !(of.isEmpty() || of.equals(text(container, "name")))) {
+        if (amount == null || !(containerName.isEmpty() || containerName.equals(text(container, "name")))) {
             return HIDDEN;
         }
         return amount.multiply(BigDecimal.valueOf(resource.endsWith("memory") ? memoryFactor : 1))
@@ -228,14 +234,14 @@ final class RuntimeSettingsReader {
                 .toPlainString();
     }
 
-    /** Text beyond the limit becomes {@link OptionParser#HIDDEN}. */
-    private String expand(String text) {
+    /** Expands variables. Unknown values and text beyond the limit become {@link OptionParser#HIDDEN}. */
+    private String expandVariables(String text) {
         StringBuilder result = new StringBuilder();
         Matcher reference = REFERENCE.matcher(text);
         int at = 0;
         while (result.length() < PodLimits.OPTIONS && reference.find()) {
             String name = reference.group().replaceAll("\\W", "");
-            result.append(text, at, reference.start()).append(values.getOrDefault(name, HIDDEN));
+            result.append(text, at, reference.start()).append(envValues.getOrDefault(name, HIDDEN));
             at = reference.end();
         }
         result.append(text, at, text.length());

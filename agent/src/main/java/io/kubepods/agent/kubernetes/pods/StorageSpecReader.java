@@ -29,20 +29,20 @@ final class StorageSpecReader {
                         QuantityReader.bytes(emptyDir.path("sizeLimit"))));
             }
         }
-        StorageSpec read = new StorageSpec(
-                sum(spec, "requests"),
-                sum(spec, "limits"),
-                limits(spec.path("containers"), _ -> true),
-                limits(spec.path("initContainers"), StorageSpecReader::isSidecar),
+        StorageSpec storage = new StorageSpec(
+                podBytes(spec, "requests"),
+                podBytes(spec, "limits"),
+                limitsByContainer(spec.path("containers"), _ -> true),
+                limitsByContainer(spec.path("initContainers"), StorageSpecReader::isSidecar),
                 List.copyOf(volumes));
-        return read.equals(StorageSpec.NONE) ? StorageSpec.NONE : read;
+        return storage.equals(StorageSpec.NONE) ? StorageSpec.NONE : storage;
     }
 
-    private static Map<String, Long> limits(JsonNode containers, Predicate<JsonNode> which) {
+    private static Map<String, Long> limitsByContainer(JsonNode containers, Predicate<JsonNode> isIncluded) {
         Map<String, Long> limits = new HashMap<>();
         for (JsonNode container : containers) {
             long limit = bytes(container, "limits");
-            if (limit > 0 && which.test(container)) {
+            if (limit > 0 && isIncluded.test(container)) {
                 limits.put(text(container, "name"), limit);
             }
         }
@@ -53,6 +53,7 @@ final class StorageSpecReader {
         return text(initContainer, "restartPolicy").equals("Always");
     }
 
+    /** Returns true for a volume that the pod can fill: a writable claim, or an emptyDir without huge pages. */
     static boolean canFill(JsonNode volume) {
         JsonNode claim = volume.path("persistentVolumeClaim");
         return (volume.has("emptyDir")
@@ -61,18 +62,22 @@ final class StorageSpecReader {
                 || (claim.isObject() && !claim.path("readOnly").asBoolean(false));
     }
 
-    /** The containers and sidecars, or an init container with the sidecars before it (PodLimits of k8s.io/component-helpers/resource). */
-    private static long sum(JsonNode spec, String kind) {
-        long running = 0;
-        long starting = 0;
+    /**
+     * Returns the pod's "requests" or "limits" of storage (PodLimits of k8s.io/component-helpers/resource). It is the
+     * sum of the containers and sidecars, or of an init container and the sidecars before it if that is more. A sidecar
+     * of 1 Gi, then an init container of 5 Gi and a container of 2 Gi give 6 Gi, plus the overhead.
+     */
+    private static long podBytes(JsonNode spec, String kind) {
+        long runningBytes = 0;
+        long startingBytes = 0;
         for (JsonNode container : spec.path("initContainers")) {
-            starting = Math.max(starting, running + bytes(container, kind));
-            running += isSidecar(container) ? bytes(container, kind) : 0;
+            startingBytes = Math.max(startingBytes, runningBytes + bytes(container, kind));
+            runningBytes += isSidecar(container) ? bytes(container, kind) : 0;
         }
         for (JsonNode container : spec.path("containers")) {
-            running += bytes(container, kind);
+            runningBytes += bytes(container, kind);
         }
-        long sum = Math.max(running, starting);
+        long sum = Math.max(runningBytes, startingBytes);
         return sum == 0 ? 0 : sum + QuantityReader.bytes(spec.path("overhead").path(RESOURCE));
     }
 

@@ -24,7 +24,10 @@ final class VirtualPod {
 
     private VirtualPod() {}
 
-    /** True if vcluster has copied this pod. Its owner is then a Service. It has none if each virtual namespace has its own namespace on the host. */
+    /**
+     * Returns true if vcluster has copied this pod. The copy's owner is a Service. The copy has no owner if each
+     * virtual namespace has its own namespace on the host.
+     */
     static boolean isVirtual(JsonNode metadata) {
         String controller = text(controller(metadata), "kind");
         return !text(metadata.path("annotations"), NAMESPACE).isEmpty()

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class WatchErrors {
     private static final Logger log = LoggerFactory.getLogger(WatchErrors.class);
     private static final long LOG_INTERVAL_NANOS = 3_600_000_000_000L;
-    private static final int MAX_LOGGED = 10;
+    private static final int MAX_LOGGED_PER_REASON = 10;
     private static final Pattern DIGITS = Pattern.compile("\\d+");
 
     private final LongSupplier nanos;
@@ -35,19 +35,19 @@ final class WatchErrors {
         return counts.get(reason.ordinal());
     }
 
-    /** Counts what is often harmless, without a line in the log. */
+    /** Counts an error without logging it. Use it for errors that are often harmless. */
     void addQuietly(Reason reason) {
         counts.getAndIncrement(reason.ordinal());
     }
 
-    /** Returns true if the message, one or more sentences, was logged, and false if the error was only counted. */
+    /** Counts an error, and logs its message of whole sentences if that is due. Returns true if it was logged. */
     synchronized boolean add(Reason reason, String message) {
         addQuietly(reason);
         long now = nanos.getAsLong();
         Map<String, Long> loggedAt = logged.computeIfAbsent(reason, _ -> new HashMap<>());
         loggedAt.values().removeIf(time -> now - time >= LOG_INTERVAL_NANOS);
-        String cause = DIGITS.matcher(message).replaceAll("");
-        if (loggedAt.size() >= MAX_LOGGED || loggedAt.putIfAbsent(cause, now) != null) {
+        String withoutDigits = DIGITS.matcher(message).replaceAll("");
+        if (loggedAt.size() >= MAX_LOGGED_PER_REASON || loggedAt.putIfAbsent(withoutDigits, now) != null) {
             return false;
         }
         log.warn(

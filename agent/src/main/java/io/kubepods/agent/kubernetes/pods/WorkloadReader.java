@@ -26,7 +26,7 @@ final class WorkloadReader {
     /** A label or annotation with the name of the workload, on pods with this kind of controller. */
     private record Owner(String controller, String key, String kind) {}
 
-    /** The first that a pod has counts. */
+    /** The known owners. The first one that matches a pod is used. */
     private static final List<Owner> OWNERS = List.of(
             new Owner("ReplicationController", "openshift.io/deployment-config.name", "DeploymentConfig"),
             new Owner("ReplicationController", "deploymentconfig", "DeploymentConfig"),
@@ -41,14 +41,14 @@ final class WorkloadReader {
             new Owner("Pod", "sparkoperator.k8s.io/app-name", "SparkApplication"),
             new Owner("EphemeralRunner", "actions.github.com/scale-set-name", "AutoscalingRunnerSet"));
 
-    private static final Pattern NUMBERED = Pattern.compile("(.+)-([1-9]\\d{7,9})");
+    private static final Pattern NAME_WITH_TIME = Pattern.compile("(.+)-([1-9]\\d{7,9})");
 
-    /** A pod may be created long after the scheduled time: as a retry, or for a monthly run that was suspended. */
+    /** How long after its scheduled time a pod may be created: as a retry, or for a suspended monthly run. */
     private static final Duration LONGEST_DELAY = Duration.ofDays(32);
 
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
-    /** Eight digits that are a date, such as 20261222, are earlier if they are read as minutes. */
+    /** The earliest scheduled time. A date such as 20261222 is earlier than this if it is read as minutes. */
     private static final Instant FIRST_SCHEDULE = Instant.ofEpochSecond(1_514_764_800); // 2018
 
     private WorkloadReader() {}
@@ -59,13 +59,13 @@ final class WorkloadReader {
                 .toArray(String[]::new);
     }
 
-    /** @param nodeName the pod's node; "" if it has none */
+    /** Returns the workload of a pod. {@code nodeName} is the pod's node, or "" if it has none. */
     static Workload read(JsonNode metadata, boolean isStatic, String nodeName) {
         if (isStatic) {
-            String end = "-" + nodeName; // added by the kubelet
+            String suffix = "-" + nodeName; // added by the kubelet
             String name = text(metadata, "name");
             return new Workload(
-                    "StaticPod", name.endsWith(end) ? name.substring(0, name.length() - end.length()) : name);
+                    "StaticPod", name.endsWith(suffix) ? name.substring(0, name.length() - suffix.length()) : name);
         }
         return VirtualPod.isVirtual(metadata)
                 ? VirtualPod.onHost(ofController(VirtualPod.original(metadata)), metadata)
@@ -92,24 +92,26 @@ final class WorkloadReader {
         };
     }
 
+    /** Removes the hash from the name: the ReplicaSet api-5d4f with the hash 5d4f belongs to the Deployment api. */
     private static Workload ofReplicaSet(String name, JsonNode labels) {
         for (Map.Entry<String, String> hash : REPLICA_SET_HASHES.entrySet()) {
-            String end = text(labels, hash.getKey());
-            if (!end.isEmpty() && name.endsWith("-" + end)) {
-                return new Workload(hash.getValue(), name.substring(0, name.length() - end.length() - 1));
+            String suffix = text(labels, hash.getKey());
+            if (!suffix.isEmpty() && name.endsWith("-" + suffix)) {
+                return new Workload(hash.getValue(), name.substring(0, name.length() - suffix.length() - 1));
             }
         }
         return new Workload("ReplicaSet", name);
     }
 
     /**
-     * A CronJob (Kubernetes 1.21 and later) and Argo's CronWorkflow end the name of a run with the scheduled time, and leave no other sign
-     * on the pod. Any other number is hardly a time shortly before the pod's creation.
+     * Returns the CronJob or CronWorkflow of a run, or else the run itself. A CronJob (Kubernetes 1.21 and later) and
+     * Argo's CronWorkflow end a run's name with the scheduled time, as in backup-29500000, and leave no other sign on
+     * the pod. Any other number is hardly a time shortly before the pod's creation.
      *
      * @param unit of the time since 1970
      */
     private static Workload ofRun(String kind, String name, ChronoUnit unit, JsonNode metadata) {
-        Matcher run = NUMBERED.matcher(name);
+        Matcher run = NAME_WITH_TIME.matcher(name);
         return run.matches() && isShortlyBefore(Instant.EPOCH.plus(Long.parseLong(run.group(2)), unit), metadata)
                 ? new Workload("Cron" + kind, run.group(1))
                 : new Workload(kind, name);
