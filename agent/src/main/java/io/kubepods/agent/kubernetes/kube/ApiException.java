@@ -36,7 +36,7 @@ public final class ApiException extends IOException {
         /** The kubelet's summary, which has the disk space, could not be read. */
         KUBELET_STATS;
 
-        /** @param status of an HTTP response, or the code of a Status object */
+        /** Returns the reason for the status of an HTTP response, or for the code of a Status object. */
         static Reason ofStatus(int status) {
             return switch (status) {
                 case 401 -> UNAUTHORIZED;
@@ -55,7 +55,7 @@ public final class ApiException extends IOException {
     @Serial
     private static final long serialVersionUID = 1;
 
-    private static final int MAX_LENGTH = 500;
+    private static final int MAX_MESSAGE_LENGTH = 500;
 
     private final Reason reason;
     private final int status;
@@ -74,13 +74,13 @@ public final class ApiException extends IOException {
         this.retryAfter = retryAfter;
     }
 
-    /** @param message what the server says; "" if it says nothing */
+    /** Creates an exception for an error response. {@code message} is what the server says, and may be "". */
     public ApiException(int status, String message, Duration retryAfter) {
         this(status, message, retryAfter, !retryAfter.isZero());
     }
 
     ApiException(int status, String message, Duration retryAfter, boolean hasRetryAfter) {
-        super((status + " " + ErrorMessages.oneLine(message, MAX_LENGTH)).strip());
+        super((status + " " + ErrorMessages.oneLine(message, MAX_MESSAGE_LENGTH)).strip());
         this.reason = Reason.ofStatus(status);
         this.status = status;
         this.hasRetryAfter = hasRetryAfter;

@@ -4,13 +4,16 @@ import io.kubepods.agent.kubernetes.kube.Credentials.Login;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Sends a request with the current credentials. A patient client repeats it, as kubectl does. The agent's callers choose their own delays. */
+/**
+ * Sends a request with the current credentials. A patient client, which the kubectl plugin has, repeats a failed
+ * request as kubectl does. The agent's client does not, because its callers choose their own delays.
+ */
 record Attempts(ApiServer server, Connection connection, LongSupplier nanos) {
     interface Request<T> {
         T send(Login login) throws ApiException, InterruptedException;
     }
 
-    /** @param timeout the longest time for all attempts, and the waits between them */
+    /** Returns the result of the first attempt that succeeds. The timeout covers all attempts and waits. */
     <T> T send(Duration timeout, Request<T> request) throws ApiException, InterruptedException {
         Credentials credentials = server.user().credentials();
         Login login = credentials.get();
@@ -18,7 +21,7 @@ record Attempts(ApiServer server, Connection connection, LongSupplier nanos) {
         boolean hasRenewedLogin = false;
         while (true) {
             boolean hasTriedAllAddresses = connection.triesAllAddresses();
-            long start = nanos.getAsLong();
+            long startNanos = nanos.getAsLong();
             try {
                 return request.send(login);
             } catch (ApiException e) {
@@ -29,17 +32,17 @@ record Attempts(ApiServer server, Connection connection, LongSupplier nanos) {
                 if (!server.transport().isPatient()) {
                     throw e;
                 }
-                boolean repeats;
+                boolean shouldRepeat;
                 if (isLoginRefused && !hasRenewedLogin) {
                     Login refused = login;
                     login = credentials.get();
                     hasRenewedLogin = true;
-                    repeats = !login.equals(refused);
+                    shouldRepeat = !login.equals(refused);
                 } else {
-                    repeats = (!hasTriedAllAddresses && connection.tryOtherAddresses(e))
-                            || retries.waitAfter(e, Duration.ofNanos(nanos.getAsLong() - start));
+                    shouldRepeat = (!hasTriedAllAddresses && connection.tryOtherAddresses(e))
+                            || retries.waitAfter(e, Duration.ofNanos(nanos.getAsLong() - startNanos));
                 }
-                if (!repeats) {
+                if (!shouldRepeat) {
                     throw e;
                 }
             }

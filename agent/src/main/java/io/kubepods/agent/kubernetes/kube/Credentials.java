@@ -8,25 +8,25 @@ import java.util.Base64;
 @FunctionalInterface
 interface Credentials {
     /**
-     * Either part may be empty.
+     * The credentials for one request. The header, the certificate, or both may be empty.
      *
-     * @param authorization the header's value
+     * @param authorization the value of the header Authorization
      * @param certificate a chain of certificates in PEM
-     * @param key the private key of the first one in PEM
+     * @param key the private key of the first certificate in PEM
      */
     record Login(String authorization, String certificate, String key) {
         static final Login NONE = new Login("", "", "");
 
-        /** @param login a name, a colon and a password */
+        /** Returns the login for basic authentication with a text such as "name:password". */
         static Login basic(String login) {
             String withColon = login.contains(":") ? login : login + ":";
             return new Login("Basic " + Base64.getEncoder().encodeToString(withColon.getBytes(UTF_8)), "", "");
         }
     }
 
-    /** Called for each request, a few in five minutes. Fails with {@link ApiException.Reason#TOKEN}. */
+    /** Returns the login for each request, a few times in 5 minutes. Fails with {@link ApiException.Reason#TOKEN}. */
     Login get() throws ApiException, InterruptedException;
 
-    /** The server answered with 401. */
+    /** Records that the server has answered this login with 401. */
     default void reject(Login login) {}
 }

@@ -36,25 +36,25 @@ public final class ErrorMessages {
     private ErrorMessages() {}
 
     public static String of(Throwable e) {
-        String known = e instanceof ApiException ? e.getMessage() : known(e);
+        String known = e instanceof ApiException ? e.getMessage() : knownMessage(e);
         return known == null ? firstMessage(e) : known;
     }
 
-    /** Quotes a text in a message. */
+    /** Returns a text as one line, cut to this length, so that a message can quote it. */
     public static String oneLine(String text, int maxLength) {
         return SafeText.joined(text, maxLength);
     }
 
-    /** Prefers the innermost exception, because it is the most precise. */
-    private static @Nullable String known(Throwable e) {
+    /** Returns the message for the innermost known exception, which is the most precise; null if none is known. */
+    private static @Nullable String knownMessage(Throwable e) {
         Throwable cause = e.getCause();
-        String inner = cause == null ? null : known(cause);
+        String inner = cause == null ? null : knownMessage(cause);
         // A refused connection is a ConnectException without a message, caused by a ClosedChannelException.
         boolean isRefused = e instanceof ConnectException && cause instanceof ClosedChannelException;
-        return inner == null || isRefused || e instanceof HttpConnectTimeoutException ? describe(e) : inner;
+        return inner == null || isRefused || e instanceof HttpConnectTimeoutException ? messageForType(e) : inner;
     }
 
-    private static @Nullable String describe(Throwable e) {
+    private static @Nullable String messageForType(Throwable e) {
         if (e instanceof ConnectException && e.getMessage() != null) {
             return e.getMessage();
         }

@@ -18,6 +18,8 @@ final class ErrorResponses {
     private ErrorResponses() {}
 
     /**
+     * Returns the exception for a status. The message of a 403 names the rule that the agent needs.
+     *
      * @param rule the ClusterRole's rule that allows the request; "" for none
      * @param retryAfter the header's value; "" if there is none
      */

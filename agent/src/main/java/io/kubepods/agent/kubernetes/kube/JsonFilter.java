@@ -14,10 +14,10 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads the wanted parts of a JSON value into a small tree, and skips the others. The tree has a largest size, whatever the input.
+ * Reads the wanted parts of a JSON value into a small tree, and skips the others. The tree's size is bounded.
  *
- * <p>A text, list or map that is too long keeps one character or entry more than its limit. This shows a reader that it was cut. A
- * text then ends with "…".
+ * <p>A text, list or map that is too long keeps one character or entry more than its limit. This shows that
+ * it was cut. For example, {@code value(3)} reads "abcdef" as "abc…", and {@code list(filter, 0)} keeps one object.
  */
 @FunctionalInterface
 public interface JsonFilter {
@@ -29,7 +29,7 @@ public interface JsonFilter {
         return null;
     }
 
-    /** A text, number, boolean or null. A list or object becomes an empty text. */
+    /** Returns a filter for a text, number, boolean or null. A list or object becomes an empty text. */
     static JsonFilter value(int maxLength) {
         return parser -> Values.read(parser, maxLength);
     }
@@ -38,7 +38,7 @@ public interface JsonFilter {
         return list(element, max, _ -> true);
     }
 
-    /** A list of objects. Only the wanted ones are kept and counted. */
+    /** Returns a filter for a list of objects. Only the wanted objects are kept, and count towards {@code max}. */
     static JsonFilter list(JsonFilter element, int max, Predicate<JsonNode> isWanted) {
         return parser -> {
             if (parser.currentToken() != JsonToken.START_ARRAY) {
@@ -55,7 +55,7 @@ public interface JsonFilter {
         };
     }
 
-    /** An object without fields. */
+    /** Returns a filter for an object that keeps no fields. Add fields with {@link Fields#with}. */
     static Fields object() {
         return new Fields(Map.of(), _ -> false, JsonFilter::skip, 0);
     }
@@ -65,7 +65,7 @@ public interface JsonFilter {
         return MissingNode.getInstance();
     }
 
-    /** An object. It keeps the named fields, and some others whose names pass a test. */
+    /** A filter for an object. It keeps the named fields, and a limited number of others whose names pass a test. */
     record Fields(Map<String, JsonFilter> named, Predicate<String> isOther, JsonFilter other, int maxOthers)
             implements JsonFilter {
         public Fields with(JsonFilter filter, String... names) {
@@ -76,7 +76,7 @@ public interface JsonFilter {
             return new Fields(all, isOther, other, maxOthers);
         }
 
-        /** @param isWanted must limit the length of the name, too */
+        /** Returns a copy that also keeps other fields. {@code isWanted} must limit the length of their names, too. */
         public Fields withOthers(JsonFilter filter, int max, Predicate<String> isWanted) {
             return new Fields(named, isWanted, filter, max);
         }
@@ -135,11 +135,11 @@ public interface JsonFilter {
                 long number = parser.getLongValue();
                 return number == (int) number ? nodes.numberNode((int) number) : nodes.numberNode(number);
             }
-            return nodes.stringNode(length <= maxLength ? parser.getString() : start(parser, maxLength));
+            return nodes.stringNode(length <= maxLength ? parser.getString() : truncated(parser, maxLength));
         }
 
-        /** Copies only the start, because the whole text may have megabytes. */
-        private static String start(JsonParser parser, int length) {
+        /** Returns the start of the text and "…". Copies only the start, because the whole text may have megabytes. */
+        private static String truncated(JsonParser parser, int length) {
             StringBuilder start = new StringBuilder();
             parser.getString(new Writer() {
                 @Override

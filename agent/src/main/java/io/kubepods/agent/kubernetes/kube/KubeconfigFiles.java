@@ -22,7 +22,7 @@ public final class KubeconfigFiles {
     /**
      * A context, cluster or user.
      *
-     * @param file where its relative paths start; null if it is not from a file
+     * @param file the entry's file, whose directory is the start of relative paths; null if it is not from a file
      */
     record Entry(@Nullable Path file, ObjectNode settings) {
         static Entry empty() {
@@ -42,7 +42,7 @@ public final class KubeconfigFiles {
             return has(name) || has(name + "-data");
         }
 
-        /** Returns "" if there is no content. */
+        /** Returns the decoded setting with -data, or else the text of the named file; "" if neither is set. */
         String content(String name) throws ApiException {
             if (has(name + "-data")) {
                 return new String(Base64.getMimeDecoder().decode(text(name + "-data")), UTF_8);
@@ -50,7 +50,7 @@ public final class KubeconfigFiles {
             return has(name) ? ApiServer.read(name, resolve(text(name))) : "";
         }
 
-        /** As in Go, ".." removes the directory before it, even if that is a link. */
+        /** Resolves a path from the entry's file. As in Go, ".." removes the directory before it, even a link. */
         Path resolve(String name) {
             Path path = Path.of(name);
             return file == null || path.isAbsolute()
@@ -58,7 +58,7 @@ public final class KubeconfigFiles {
                     : file.toAbsolutePath().resolveSibling(path).normalize();
         }
 
-        /** A flag that names a file also replaces the content in the kubeconfig. */
+        /** Returns a copy in which flags replace settings. A flag for a file also removes its setting with -data. */
         Entry with(ObjectNode flags) {
             ObjectNode merged = settings.objectNode().setAll(settings);
             flags.propertyNames().forEach(name -> merged.remove(name + "-data"));
@@ -74,7 +74,7 @@ public final class KubeconfigFiles {
     private final Map<Path, JsonNode> files = new LinkedHashMap<>();
     private final String flag;
 
-    /** @param flag the flag that names the files, for messages; "" if there is none */
+    /** Reads the files. {@code flag} is the flag that names them, for messages; "" if there is none. */
     public KubeconfigFiles(List<Path> paths, String flag) throws IOException {
         this.paths = paths;
         this.flag = flag;
@@ -109,7 +109,7 @@ public final class KubeconfigFiles {
                 "Cannot use the " + source + (flag.isEmpty() ? "" : " of " + flag) + ": " + problem + ".", cause);
     }
 
-    /** Returns "" if no file names one. */
+    /** Returns the first current context that a file names; "" if there is none. */
     String currentContext() {
         return files.values().stream()
                 .map(file -> text(file, "current-context"))
@@ -118,6 +118,7 @@ public final class KubeconfigFiles {
                 .orElse("");
     }
 
+    /** Returns the first entry with this name. The kind is "context", "cluster" or "user". */
     Optional<Entry> find(String kind, String name) throws IOException {
         for (Map.Entry<Path, JsonNode> file : files.entrySet()) {
             JsonNode found = KubernetesJson.find(file.getValue(), kind + "s", "name", name);

@@ -20,21 +20,21 @@ import tools.jackson.databind.JsonNode;
 final class KubeconfigUser {
     private static final List<String> EXEC_VERSIONS =
             List.of("client.authentication.k8s.io/v1", "client.authentication.k8s.io/v1beta1");
-    private static final int MAX_HINT = 300;
+    private static final int MAX_HINT_LENGTH = 300;
 
     interface ClusterInfo {
         JsonNode read() throws ApiException;
     }
 
     private final KubeconfigFiles files;
-    private final String name;
+    private final String userName;
     private final Entry user;
     private final KubectlSettings flags;
     private final boolean actsAsKubectl;
 
-    KubeconfigUser(KubeconfigFiles files, String name, Entry user, KubectlSettings flags, boolean actsAsKubectl) {
+    KubeconfigUser(KubeconfigFiles files, String userName, Entry user, KubectlSettings flags, boolean actsAsKubectl) {
         this.files = files;
-        this.name = name;
+        this.userName = userName;
         this.user = user;
         this.flags = flags;
         this.actsAsKubectl = actsAsKubectl;
@@ -44,18 +44,19 @@ final class KubeconfigUser {
         return files.invalid(problem, null);
     }
 
+    /** Returns the source of the user's logins: OIDC, a login program, or the settings and their files. */
     Credentials credentials(String contextName, ClusterInfo cluster, Kuberc kuberc) throws IOException {
         boolean hasToken = user.has("token") || user.has("tokenFile");
         JsonNode provider = user.settings().path("auth-provider");
         if (actsAsKubectl && !hasToken && provider.path("config").has("refresh-token")) {
-            return new OidcLogin(login(), files.paths(), contextName, name, flags);
+            return new OidcLogin(login(), files.paths(), contextName, userName, flags);
         }
         if (provider.isObject() && !hasToken && storedToken(user).isEmpty()) {
-            throw invalid("the auth-provider of user " + name
+            throw invalid("the auth-provider of user " + userName
                     + " has no stored token; use exec, a token or a client certificate");
         }
         boolean needsProgram = user.settings().path("exec").isObject() && login().equals(Login.NONE);
-        return needsProgram ? plugin(cluster, kuberc) : this::login;
+        return needsProgram ? execPlugin(cluster, kuberc) : this::login;
     }
 
     /** The token that kubectl has stored for an auth-provider, which client-go has replaced by exec. */
@@ -64,15 +65,15 @@ final class KubeconfigUser {
         return stored.path("id-token").asString(text(stored, "access-token"));
     }
 
-    /** Reads the files again. */
+    /** Returns the login from the user's token or password, and client certificate. Reads their files again. */
     Login login() throws ApiException {
         String token = token();
-        String password = user.text("username") + ":" + user.text("password");
+        String nameAndPassword = user.text("username") + ":" + user.text("password");
         String authorization = "";
         if (!token.isEmpty()) {
             authorization = "Bearer " + token;
-        } else if (password.length() > 1) {
-            authorization = Login.basic(password).authorization();
+        } else if (nameAndPassword.length() > 1) {
+            authorization = Login.basic(nameAndPassword).authorization();
         }
         if (actsAsKubectl && !user.hasContent("client-certificate")) {
             return new Login(authorization, "", ""); // kubectl ignores a key without a certificate
@@ -114,13 +115,13 @@ final class KubeconfigUser {
         }
         if (!user.has("as") && !headers.isEmpty()) {
             throw flags.user().isEmpty()
-                    ? invalid("as-uid, as-groups and as-user-extra of user " + name + " need as")
+                    ? invalid("as-uid, as-groups and as-user-extra of user " + userName + " need as")
                     : new IOException("--as-group, --as-uid and --as-user-extra need --as.");
         }
         return headers;
     }
 
-    private ExecPlugin plugin(ClusterInfo cluster, Kuberc kuberc) throws IOException {
+    private ExecPlugin execPlugin(ClusterInfo cluster, Kuberc kuberc) throws IOException {
         JsonNode exec = user.settings().path("exec");
         String version = text(exec, "apiVersion");
         if (!EXEC_VERSIONS.contains(version)) {
@@ -130,23 +131,23 @@ final class KubeconfigUser {
         if (text(exec, "interactiveMode").equals("Always") && !(actsAsKubectl && ExecPlugin.hasTerminal())) {
             throw invalid("exec has interactiveMode Always, but there is no terminal");
         }
-        Path program = program(exec);
+        Path program = findProgram(exec);
         kuberc.check(program, flags.environment());
         boolean needsCluster = Yaml.isTrue(text(exec, "provideClusterInfo"));
         return new ExecPlugin(exec, program.toString(), needsCluster ? cluster.read() : null, actsAsKubectl);
     }
 
-    private Path program(JsonNode exec) throws IOException {
+    private Path findProgram(JsonNode exec) throws IOException {
         String command = text(exec, "command");
         if (command.isEmpty()) {
-            throw invalid("the exec of user " + name + " has no command");
+            throw invalid("the exec of user " + userName + " has no command");
         }
         boolean isPath = Programs.isPath(command);
         Optional<Path> program =
                 Programs.find(isPath ? user.resolve(command).toString() : command, flags.environment());
         if (program.isEmpty()) {
-            String hint = ErrorMessages.oneLine(text(exec, "installHint"), MAX_HINT);
-            throw invalid("the program " + command + ", which gets the credentials of user " + name
+            String hint = ErrorMessages.oneLine(text(exec, "installHint"), MAX_HINT_LENGTH);
+            throw invalid("the program " + command + ", which gets the credentials of user " + userName
                     + (isPath ? ", does not exist or is not executable" : ", is not in PATH")
                     + (hint.isEmpty() ? "" : ". " + hint.replaceFirst("\\.$", "")));
         }

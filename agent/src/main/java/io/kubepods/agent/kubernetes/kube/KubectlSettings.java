@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * What a person's command line and environment add to the kubeconfig files.
  *
- * @param contextName "" for the current one
+ * @param contextName "" for the current context
  * @param context the flags that replace settings of the context, by their keys in a kubeconfig file and with absolute paths; the same for
  *     {@code cluster} and {@code user}
  * @param environment returns the value of a variable, or "" if it is not set
@@ -21,7 +21,7 @@ public record KubectlSettings(
         ObjectNode user,
         UnaryOperator<String> environment,
         Path serviceAccount) {
-    /** For the agent, which uses its kubeconfig file as it is. */
+    /** Returns settings without flags, for the agent, which uses its kubeconfig file as it is. */
     static KubectlSettings none() {
         ObjectNode empty = JsonNodeFactory.instance.objectNode();
         return new KubectlSettings(

@@ -33,19 +33,19 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads objects of the Kubernetes API. Any field may be missing, null or of another type, which all mean the same. */
 public final class KubernetesJson {
     private static final Logger log = LoggerFactory.getLogger(KubernetesJson.class);
-    private static final int SHOWN = 60;
+    private static final int QUOTED_BYTES = 60;
 
-    /** The parser holds a whole text in memory. The API server accepts no object above 3 MiB. */
-    private static final int MAX_TOKEN = 4 << 20;
+    /** The longest name, number or text, which the parser holds whole. The API server accepts no object above 3 MiB. */
+    private static final int MAX_TOKEN_LENGTH = 4 << 20;
 
     /**
-     * Accepts all that the API server does. The managedFields of a pod can have names of any length, nested up to 10,000 deep. With
-     * Jackson's defaults, one such pod would make the whole list unreadable.
+     * The parser's limits, which accept all that the API server does. A pod's managedFields can have names of any
+     * length, nested up to 10,000 deep. With Jackson's defaults, one such pod would make the whole list unreadable.
      */
     public static final StreamReadConstraints CONSTRAINTS = StreamReadConstraints.builder()
-            .maxNameLength(MAX_TOKEN)
-            .maxNumberLength(MAX_TOKEN)
-            .maxStringLength(MAX_TOKEN)
+            .maxNameLength(MAX_TOKEN_LENGTH)
+            .maxNumberLength(MAX_TOKEN_LENGTH)
+            .maxStringLength(MAX_TOKEN_LENGTH)
             .maxNestingDepth(10_100)
             .build();
 
@@ -55,7 +55,7 @@ public final class KubernetesJson {
             .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .build();
 
-    /** Keeps everything. A class of its own, so that reading pods does not create a mapper. */
+    /** A filter that keeps everything. It is a class of its own, so that reading pods does not create a mapper. */
     private static final class Whole implements JsonFilter {
         private static final ObjectReader VALUES =
                 JsonMapper.shared().reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -73,12 +73,12 @@ public final class KubernetesJson {
 
     private KubernetesJson() {}
 
-    /** @throws ApiException if the response is not a complete JSON object */
+    /** Reads an object, without the items of a list. Throws {@link ApiException} unless it is a complete object. */
     public static ObjectNode read(InputStream response) throws IOException {
         return read(response, (_, _) -> {});
     }
 
-    /** Reads a list, with all fields. */
+    /** Reads a list, and passes each of its objects, with all fields, to {@code items}. */
     public static ObjectNode read(InputStream response, BiConsumer<JsonNode, String> items) throws IOException {
         return read(response, new Whole(), items);
     }
@@ -87,7 +87,7 @@ public final class KubernetesJson {
      * Reads a list. All pods of a node would take more memory than the whole agent, so each is passed on as soon as it is read.
      *
      * @param filter for the list and for each of its objects
-     * @param items gets each object of the list, and the list's kind, which is "" if it comes later
+     * @param items gets each object of the list, and the list's kind, which is "" if it follows the items
      * @return the list without its objects
      * @throws ApiException if the response is not a complete JSON object
      */
@@ -96,7 +96,7 @@ public final class KubernetesJson {
         return read(response, in -> parser(new InputStreamReader(in, UTF_8)), filter, items);
     }
 
-    /** Like the other, with the caller's parser. */
+    /** Like {@link #read(InputStream, JsonFilter, BiConsumer)}, but with the caller's parser. */
     public static ObjectNode read(
             InputStream response,
             Function<InputStream, JsonParser> parsers,
@@ -104,12 +104,12 @@ public final class KubernetesJson {
             BiConsumer<JsonNode, String> items)
             throws IOException {
         BufferedInputStream in = new BufferedInputStream(response);
-        in.mark(SHOWN);
-        String start = new String(in.readNBytes(SHOWN), UTF_8).strip();
+        in.mark(QUOTED_BYTES);
+        String start = new String(in.readNBytes(QUOTED_BYTES), UTF_8).strip();
         in.reset();
         if (!start.startsWith("{")) {
             throw malformed(
-                    (start.isEmpty() ? "it is empty" : "it starts with " + ErrorMessages.oneLine(start, SHOWN))
+                    (start.isEmpty() ? "it is empty" : "it starts with " + ErrorMessages.oneLine(start, QUOTED_BYTES))
                             + " (is this the API server, or a proxy or login page?)",
                     null);
         }
@@ -161,21 +161,21 @@ public final class KubernetesJson {
         return new ApiException(Reason.MALFORMED, "the response is not the expected JSON object: " + why, e);
     }
 
-    /** Reads a list or another object, after its start. The result has an empty list of items if there was one. */
+    /** Reads an object after its start. The entries of its field "items" go to {@code items}, and are not kept. */
     public static ObjectNode readObject(JsonParser parser, JsonFilter filter, BiConsumer<JsonNode, String> items) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String field = parser.currentName();
-            JsonFilter ofField = filter.field(field);
+            JsonFilter fieldFilter = filter.field(field);
             if (parser.nextToken() == JsonToken.START_ARRAY && field.equals("items")) {
                 object.putArray(field);
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     items.accept(filter.read(parser), text(object, "kind"));
                 }
-            } else if (ofField == null) {
+            } else if (fieldFilter == null) {
                 parser.skipChildren();
             } else {
-                object.set(field, ofField.read(parser));
+                object.set(field, fieldFilter.read(parser));
             }
         }
         return object;

@@ -14,30 +14,30 @@ import java.util.stream.Collectors;
  */
 final class OidcLogin implements Credentials {
     private final List<Path> paths;
-    private final String context;
-    private final String user;
+    private final String contextName;
+    private final String userName;
     private final KubectlSettings flags;
     private Login login;
-    private boolean isRejected;
+    private boolean needsRenewal;
 
-    OidcLogin(Login stored, List<Path> paths, String context, String user, KubectlSettings flags) {
+    OidcLogin(Login stored, List<Path> paths, String contextName, String userName, KubectlSettings flags) {
         this.paths = paths;
-        this.context = context;
-        this.user = user;
+        this.contextName = contextName;
+        this.userName = userName;
         this.flags = flags;
         login = stored;
-        isRejected = stored.authorization().isEmpty();
+        needsRenewal = stored.authorization().isEmpty();
     }
 
     @Override
     public synchronized Login get() throws ApiException, InterruptedException {
-        if (isRejected) {
-            isRejected = false;
+        if (needsRenewal) {
+            needsRenewal = false;
             try {
                 login = new Login("Bearer " + renew(), login.certificate(), login.key());
             } catch (IOException e) {
                 throw new ApiException(
-                        Reason.TOKEN, "cannot renew the token of user " + user + ": " + ErrorMessages.of(e), e);
+                        Reason.TOKEN, "cannot renew the token of user " + userName + ": " + ErrorMessages.of(e), e);
             }
         }
         return login;
@@ -45,9 +45,10 @@ final class OidcLogin implements Credentials {
 
     @Override
     public synchronized void reject(Login refused) {
-        isRejected |= refused.equals(login);
+        needsRenewal |= refused.equals(login);
     }
 
+    /** Runs kubectl, which renews the token, and returns the token that is then in the kubeconfig files. */
     private String renew() throws IOException, InterruptedException {
         Path kubectl = Programs.find("kubectl", flags.environment())
                 .orElseThrow(() -> new IOException("kubectl is not in PATH"));
@@ -56,8 +57,8 @@ final class OidcLogin implements Credentials {
                 "get",
                 "--raw=/version",
                 "--request-timeout=1m",
-                "--context=" + context,
-                "--user=" + user);
+                "--context=" + contextName,
+                "--user=" + userName);
         for (var settings : List.of(flags.context(), flags.cluster())) {
             settings.properties()
                     .forEach(flag -> request.command()
@@ -70,7 +71,7 @@ final class OidcLogin implements Credentials {
                 .start()
                 .waitFor();
         return new KubeconfigFiles(paths, "")
-                .find("user", user)
+                .find("user", userName)
                 .map(KubeconfigUser::storedToken)
                 .filter(token -> !token.isEmpty())
                 .orElseThrow(() -> new IOException("kubectl has stored none"));

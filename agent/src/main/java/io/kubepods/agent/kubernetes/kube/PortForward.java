@@ -31,16 +31,17 @@ import java.util.concurrent.TimeoutException;
  */
 public final class PortForward implements WebSocket.Listener, AutoCloseable {
     private static final String PROTOCOL = "v4.channel.k8s.io";
-    private static final byte DATA = 0;
+    private static final byte DATA_CHANNEL = 0;
     private static final int NORMAL_CLOSURE = 1_000;
 
+    /** An entry of the queue: either data, or a failure that {@link #data} throws. */
     private interface Received {
         ByteBuffer data() throws IOException;
     }
 
     private final CompletableFuture<WebSocket> socket = new CompletableFuture<>();
     private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
-    private int messages;
+    private int messageCount;
 
     private PortForward() {}
 
@@ -71,8 +72,8 @@ public final class PortForward implements WebSocket.Listener, AutoCloseable {
 
     private static ApiException refused(HttpResponse<?> response) {
         String body = Objects.toString(response.body(), "");
-        String ofStatus = ErrorResponses.message(new ByteArrayInputStream(body.getBytes(UTF_8)));
-        String message = "from the API server: " + (ofStatus.isEmpty() ? body : ofStatus);
+        String statusMessage = ErrorResponses.message(new ByteArrayInputStream(body.getBytes(UTF_8)));
+        String message = "from the API server: " + (statusMessage.isEmpty() ? body : statusMessage);
         String retryAfter = response.headers().firstValue("Retry-After").orElse("");
         return ErrorResponses.toException(response.statusCode(), message, /* rule= */ "", retryAfter);
     }
@@ -80,14 +81,14 @@ public final class PortForward implements WebSocket.Listener, AutoCloseable {
     public void send(byte[] data, Duration timeout) throws IOException, InterruptedException {
         WebSocket open = socket.join();
         // The JDK refuses a message while the previous one is pending.
-        for (long millis = 0; open.queueSize() > 0; millis++) {
-            if (millis > timeout.toMillis()) {
+        for (long waitedMillis = 0; open.queueSize() > 0; waitedMillis++) {
+            if (waitedMillis > timeout.toMillis()) {
                 throw new SocketTimeoutException();
             }
             Thread.sleep(1);
         }
         // After a failure, receive() has the reason.
-        open.send(ByteBuffer.allocate(1 + data.length).put(DATA).put(data).flip());
+        open.send(ByteBuffer.allocate(1 + data.length).put(DATA_CHANNEL).put(data).flip());
     }
 
     public ByteBuffer receive(Duration timeout) throws IOException, InterruptedException {
@@ -106,9 +107,9 @@ public final class PortForward implements WebSocket.Listener, AutoCloseable {
 
     @Override
     public void onMessage(WebSocket from, ByteBuffer message) {
-        if (!message.hasRemaining() || ++messages <= 2) {
+        if (!message.hasRemaining() || ++messageCount <= 2) {
             from.request();
-        } else if (message.get() == DATA) {
+        } else if (message.get() == DATA_CHANNEL) {
             received.add(() -> message);
         } else {
             String error = UTF_8.decode(message).toString();
@@ -132,7 +133,7 @@ public final class PortForward implements WebSocket.Listener, AutoCloseable {
         });
     }
 
-    /** Also closes a connection that opens later. */
+    /** Closes the connection, even if it opens only later. */
     @Override
     public void close() {
         var _ = socket.thenAccept(open -> open.sendClose(NORMAL_CLOSURE, ""));

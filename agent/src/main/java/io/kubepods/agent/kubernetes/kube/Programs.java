@@ -14,7 +14,10 @@ final class Programs {
         return command.indexOf('/') >= 0 || command.contains(File.separator);
     }
 
-    /** Skips relative directories of PATH, because they would run whatever lies in the current directory. Links are not resolved. */
+    /**
+     * Returns the executable file of a command, and does not resolve links. Skips relative directories of PATH, because
+     * they would run whatever lies in the current directory.
+     */
     static Optional<Path> find(String command, UnaryOperator<String> environment) {
         Stream<String> places = isPath(command)
                 ? Stream.of(command)

@@ -38,18 +38,18 @@ public final class ProxySetting {
     static @Nullable URI find(String url, UnaryOperator<String> environment) throws IOException {
         boolean isTls = url.startsWith("https:");
         String name = isTls ? "HTTPS_PROXY" : "HTTP_PROXY";
-        String proxy = either(name, environment);
+        String proxy = upperOrLowerCaseVariable(name, environment);
         if (proxy.isEmpty()) {
             return null;
         }
         URI server = URI.create(url);
         String host = server.getHost().replaceAll("[\\[\\]]", "").toLowerCase(Locale.ROOT);
-        return isDirect(host, port(server), either("NO_PROXY", environment))
+        return isDirect(host, port(server), upperOrLowerCaseVariable("NO_PROXY", environment))
                 ? null
                 : parse("the environment variable " + name, proxy);
     }
 
-    private static String either(String name, UnaryOperator<String> environment) {
+    private static String upperOrLowerCaseVariable(String name, UnaryOperator<String> environment) {
         String value = environment.apply(name);
         return (value.isEmpty() ? environment.apply(name.toLowerCase(Locale.ROOT)) : value).strip();
     }
@@ -59,10 +59,11 @@ public final class ProxySetting {
         return host.equals("localhost")
                 || (ip != null && ip.isLoopbackAddress())
                 || Arrays.stream(noProxy.toLowerCase(Locale.ROOT).split(",", -1))
-                        .anyMatch(entry -> matches(entry.strip(), host, port, ip));
+                        .anyMatch(entry -> matchesNoProxyEntry(entry.strip(), host, port, ip));
     }
 
-    private static boolean matches(String entry, String host, int port, @Nullable InetAddress ip) {
+    /** Returns true if an entry of NO_PROXY covers the server: *, a subnet, an IP address, or a domain. */
+    private static boolean matchesNoProxyEntry(String entry, String host, int port, @Nullable InetAddress ip) {
         if (entry.isEmpty() || entry.equals("*")) {
             return !entry.isEmpty();
         }
@@ -88,7 +89,7 @@ public final class ProxySetting {
         }
     }
 
-    /** @param setting where the proxy is configured, for the message */
+    /** Parses a proxy's address, with http:// by default. {@code setting} says where it is configured, for messages. */
     static URI parse(String setting, String proxy) throws IOException {
         URI uri;
         try {

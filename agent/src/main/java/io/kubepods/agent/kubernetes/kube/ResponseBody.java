@@ -37,7 +37,7 @@ public final class ResponseBody extends InputStream {
         deadline = nanos.getAsLong() + timeout.toNanos();
     }
 
-    /** Decompresses this body. The deadline stays with this one. */
+    /** Returns the decompressed body. Enforce and extend the deadline on this body, not on the result. */
     ResponseBody unzipped() throws ApiException {
         try {
             return new ResponseBody(new GZIPInputStream(this, BUFFER_BYTES), timeout, nanos);
@@ -76,7 +76,7 @@ public final class ResponseBody extends InputStream {
                 Reason.SILENCE, "the response did not continue or end within " + timeout.toSeconds() + " s", null);
     }
 
-    /** Ends a read in another thread, too. */
+    /** Closes the body, which also ends a read in another thread. */
     @Override
     public void close() {
         try {

@@ -13,27 +13,27 @@ final class Retries {
     private static final int MAX_RETRIES = 10;
     private static final Duration AFTER_BROKEN_CONNECTION = Duration.ofSeconds(1);
 
-    /** The JDK has no exception of its own for these. */
-    private static final Pattern BROKEN = Pattern.compile(
+    /** The messages of a broken connection, for which the JDK has no exception of its own. */
+    private static final Pattern BROKEN_CONNECTION = Pattern.compile(
             "(?i)connection reset|broken pipe|forcibly closed|EOF reached|received no bytes|terminated the handshake|connection closed");
 
-    private int count;
+    private int retryCount;
     private Duration timeLeft;
 
-    /** @param timeout the longest time for all attempts, and the waits between them */
+    /** Creates the retries of one request. The timeout covers all attempts, and the waits between them. */
     Retries(Duration timeout) {
         timeLeft = timeout;
     }
 
     /**
-     * Waits, and returns true if the request is to be repeated.
+     * Waits and returns true if the request is to be repeated. Otherwise returns false at once.
      *
-     * @param took the time of the failed attempt. The JDK sometimes gives a closed connection as the cause of a timeout
+     * @param attemptDuration counts towards the timeout, which the JDK sometimes reports as a closed connection
      */
-    boolean waitAfter(ApiException failure, Duration took) throws InterruptedException {
-        timeLeft = timeLeft.minus(took);
-        Duration delay = delay(failure).orElse(null);
-        if (delay == null || ++count > MAX_RETRIES || delay.compareTo(timeLeft) > 0) {
+    boolean waitAfter(ApiException failure, Duration attemptDuration) throws InterruptedException {
+        timeLeft = timeLeft.minus(attemptDuration);
+        Duration delay = retryDelay(failure).orElse(null);
+        if (delay == null || ++retryCount > MAX_RETRIES || delay.compareTo(timeLeft) > 0) {
             return false;
         }
         timeLeft = timeLeft.minus(delay);
@@ -41,14 +41,14 @@ final class Retries {
         return true;
     }
 
-    private static Optional<Duration> delay(ApiException failure) {
+    private static Optional<Duration> retryDelay(ApiException failure) {
         if (failure.hasRetryAfter() && (failure.status() == 429 || failure.status() >= 500)) {
             return Optional.of(failure.retryAfter());
         }
         if (failure.reason() == ApiException.Reason.CONNECTION) {
             for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
                 if (cause instanceof EOFException
-                        || BROKEN.matcher(String.valueOf(cause.getMessage())).find()) {
+                        || BROKEN_CONNECTION.matcher(String.valueOf(cause.getMessage())).find()) {
                     return Optional.of(AFTER_BROKEN_CONNECTION);
                 }
             }

@@ -25,19 +25,20 @@ import javax.net.ssl.TrustManager;
  */
 final class ServerName {
     private final String name;
-    private final List<SNIServerName> sent;
+    private final List<SNIServerName> sniNames;
 
-    /** @throws IllegalArgumentException if it is neither a host name nor an IP address */
+    /** Throws {@link IllegalArgumentException} if the name is neither a host name nor an IP address. */
     ServerName(String name) {
         this.name = name;
         try {
             boolean isAddress = NetUtil.isValidIpV4Address(name) || NetUtil.isValidIpV6Address(name);
-            sent = isAddress ? List.of() : List.of(new SNIHostName(name));
+            sniNames = isAddress ? List.of() : List.of(new SNIHostName(name));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("its tls-server-name " + name + " is not a host name", e);
         }
     }
 
+    /** Returns a context whose engines use this name instead of the host of the address. */
     SSLContext applyTo(SSLContext context) {
         return new SSLContext(new Context(context), context.getProvider(), context.getProtocol()) {};
     }
@@ -85,7 +86,7 @@ final class ServerName {
         }
     }
 
-    /** Changes only {@link #setSSLParameters}. */
+    /** Passes all calls to another engine. Only {@link #setSSLParameters} differs: it sets the name to send. */
     private final class Engine extends SSLEngine {
         private final SSLEngine engine;
 
@@ -95,7 +96,7 @@ final class ServerName {
 
         @Override
         public void setSSLParameters(SSLParameters parameters) {
-            parameters.setServerNames(sent);
+            parameters.setServerNames(sniNames);
             engine.setSSLParameters(parameters);
         }
 

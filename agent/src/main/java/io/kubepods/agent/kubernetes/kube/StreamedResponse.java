@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 
 /** A response with the JDK's stream as its body. fabric8's own stream (8.0.0) copies one byte at a time. */
 record StreamedResponse(HttpResponse<?> head, InputStream body) {
+    /** Passes the JDK stream's requests for more data to fabric8's body. */
     private record Demand(AsyncBody source) implements Flow.Subscription {
         @Override
         public void request(long chunks) {
@@ -29,16 +30,16 @@ record StreamedResponse(HttpResponse<?> head, InputStream body) {
         }
     }
 
-    /** @param timeout for the head */
+    /** Sends the request, and waits up to the timeout for the status and the headers. */
     static StreamedResponse send(HttpClient client, HttpRequest request, Duration timeout)
             throws ExecutionException, TimeoutException, InterruptedException {
         BodySubscriber<InputStream> stream = BodySubscribers.ofInputStream();
-        var coming = client.consumeBytes(request, (buffers, _) -> stream.onNext(buffers));
+        var pendingHead = client.consumeBytes(request, (buffers, _) -> stream.onNext(buffers));
         HttpResponse<AsyncBody> head;
         try {
-            head = coming.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            head = pendingHead.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
-            coming.cancel(true);
+            pendingHead.cancel(true);
         }
         stream.onSubscribe(new Demand(head.body()));
         var _ = head.body().done().whenComplete((_, failure) -> {

@@ -35,54 +35,55 @@ final class SystemAuthorities implements ApiServer.Source {
     private static final List<String> DIRECTORIES = List.of("/etc/ssl/certs", "/etc/pki/tls/certs");
 
     private final UnaryOperator<String> environment;
-    private @Nullable String all;
+    private @Nullable String cachedPem;
 
     SystemAuthorities(UnaryOperator<String> environment) {
         this.environment = environment;
     }
 
+    /** Returns all certificates in PEM. Only the first call reads them. */
     @Override
     public synchronized String read() {
-        if (all == null) {
+        if (cachedPem == null) {
             String file = environment.apply("SSL_CERT_FILE");
             String directories = environment.apply("SSL_CERT_DIR");
-            StringBuilder text = new StringBuilder();
+            StringBuilder pem = new StringBuilder();
             (file.isEmpty() ? FILES.stream() : Stream.of(file))
                     .map(File::new)
                     .filter(File::canRead)
                     .limit(1)
-                    .forEach(bundle -> add(bundle, text));
+                    .forEach(bundle -> add(bundle, pem));
             (directories.isEmpty() ? DIRECTORIES.stream() : Programs.list(directories))
-                    .forEach(directory -> addAll(new File(directory), text));
+                    .forEach(directory -> addDirectory(new File(directory), pem));
             if (file.isEmpty() || directories.isEmpty()) {
-                addKeyStores(text);
+                addKeyStores(pem);
             }
-            all = ClientTls.distinct(text.toString());
+            cachedPem = ClientTls.distinct(pem.toString());
         }
-        return all;
+        return cachedPem;
     }
 
-    private static void addAll(File directory, StringBuilder text) {
+    private static void addDirectory(File directory, StringBuilder pem) {
         File[] files = directory.listFiles(File::isFile);
         for (File file : files == null ? new File[0] : files) {
-            add(file, text);
+            add(file, pem);
         }
     }
 
-    private static void add(File file, StringBuilder text) {
+    private static void add(File file, StringBuilder pem) {
         try {
-            text.append(Files.readString(file.toPath(), ISO_8859_1)).append('\n');
+            pem.append(Files.readString(file.toPath(), ISO_8859_1)).append('\n');
         } catch (IOException e) {
             log.debug("Cannot read the certificates in {}.", file, e);
         }
     }
 
-    private static void addKeyStores(StringBuilder text) {
+    private static void addKeyStores(StringBuilder pem) {
         try {
             TrustManagerFactory jdk = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             jdk.init((KeyStore) null);
             for (Certificate each : ((X509TrustManager) jdk.getTrustManagers()[0]).getAcceptedIssuers()) {
-                add(each, text);
+                add(each, pem);
             }
             String system = System.getProperty("os.name", "");
             if (system.startsWith("Mac") || system.startsWith("Windows")) {
@@ -90,7 +91,7 @@ final class SystemAuthorities implements ApiServer.Source {
                 store.load(null, null);
                 for (String alias : Collections.list(store.aliases())) {
                     if (store.isCertificateEntry(alias)) {
-                        add(store.getCertificate(alias), text);
+                        add(store.getCertificate(alias), pem);
                     }
                 }
             }
@@ -99,8 +100,8 @@ final class SystemAuthorities implements ApiServer.Source {
         }
     }
 
-    private static void add(Certificate certificate, StringBuilder text) throws GeneralSecurityException {
-        text.append("-----BEGIN CERTIFICATE-----\n")
+    private static void add(Certificate certificate, StringBuilder pem) throws GeneralSecurityException {
+        pem.append("-----BEGIN CERTIFICATE-----\n")
                 .append(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(certificate.getEncoded()))
                 .append("\n-----END CERTIFICATE-----\n");
     }

@@ -40,11 +40,11 @@ record TypedCall(Connection connection, String rule, Duration timeout) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw failed(e);
+            throw toApiException(e);
         }
     }
 
-    private ApiException failed(RuntimeException e) {
+    private ApiException toApiException(RuntimeException e) {
         Throwable cause = e instanceof ResourceNotFoundException ? e.getCause() : e; // require() wraps every failure
         while (cause instanceof KubernetesClientException wrapper) {
             if (wrapper.getStatus() != null) {

@@ -16,14 +16,14 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Jackson's YAML, with the settings that all our files need. */
 public final class Yaml {
-    /** With the default buffer of 1,024 characters, a value of 4 MiB takes seconds. Callers limit the size. */
+    /** Settings without a size limit, which callers set. With the default buffer of 1,024 chars, 4 MiB take seconds. */
     private static final LoadSettings SETTINGS = LoadSettings.builder()
             .setSchema(new KubectlSchema())
             .setBufferSize(64 << 10)
             .setCodePointLimit(Integer.MAX_VALUE)
             .build();
 
-    /** The plain factory would read an alias as its name. As in kubectl, only the first document counts. */
+    /** Resolves aliases, which the plain factory reads as names. As in kubectl, only the first document counts. */
     public static final YAMLMapper MAPPER = YAMLMapper.builder(new YAMLAnchorReplayingFactory(YAMLFactory.builder()
                     .loadSettings(SETTINGS)
                     .streamReadConstraints(KubernetesJson.CONSTRAINTS)
@@ -31,7 +31,7 @@ public final class Yaml {
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
-    /** The JSON schema lacks the null ~, and the core schema would turn the name 0123 into 83. */
+    /** The JSON schema, plus the null ~. The core schema would turn the name 0123 into 83. */
     private static final class KubectlSchema extends JsonSchema {
         private final ScalarResolver core = new CoreSchema().getScalarResolver();
 
@@ -48,7 +48,7 @@ public final class Yaml {
             return Tag.FLOAT.equals(tag) && !isFinite(value) ? Tag.STR : tag;
         }
 
-        /** For Go, 12e4567 is too large to be a number. So kubectl writes this text without quotes. */
+        /** Returns false for 12e4567, for example. That is no number for Go, so kubectl does not quote this text. */
         private static boolean isFinite(String number) {
             return !number.endsWith(".inf") && !number.endsWith(".nan") && Double.isFinite(Double.parseDouble(number));
         }
@@ -56,12 +56,12 @@ public final class Yaml {
 
     private Yaml() {}
 
-    /** Go also reads the words of YAML 1.1 as true. */
+    /** Returns true for "true", and for the words of YAML 1.1 that Go also reads as true. */
     public static boolean isTrue(String value) {
         return value.matches("(?i)true|yes|on|y");
     }
 
-    /** Returns a missing node if the text has no content. */
+    /** Parses a YAML text. Returns a missing node if the text has no content. */
     static JsonNode read(String text) throws IOException {
         try {
             return MAPPER.readTree(text);
