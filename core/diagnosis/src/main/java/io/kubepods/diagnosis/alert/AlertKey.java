@@ -5,12 +5,13 @@ import static java.util.Objects.requireNonNullElse;
 import io.kubepods.diagnosis.problems.Alert;
 
 /**
- * Harms with equal keys are one alert, even if the check that finds them changes.
+ * The identity of an alert. Harms with equal keys are one alert, even if the check that finds them changes.
  *
  * <p>A crowded node's alert closes three minutes after its culprit is limited or deleted, because the key changes.
- * After other fixes, and for Jobs, that takes up to ten minutes, because the earlier waits and use still count.
+ * After other fixes, and for Jobs, closing takes up to ten minutes, because the earlier waits and use still count.
  *
- * @param detail the cause of a node's OOM, the culprit of a crowded node with its limit and request, or the problem of an alert that several problems share; otherwise ""
+ * @param detail the cause of a node's OOM, the culprit of a crowded node with its limit and request, or the problem of
+ *     an alert that several problems share; otherwise ""
  */
 record AlertKey(Alert alert, String namespace, String pod, String container, String detail) {
     static AlertKey of(Harm harm) {
@@ -27,7 +28,7 @@ record AlertKey(Alert alert, String namespace, String pod, String container, Str
         return new AlertKey(alert, labels.namespace(), labels.pod(), labels.container(), detail);
     }
 
-    /** Equal for this alert about any container of the pod. */
+    /** Returns this key without the container, so that it is equal for all containers of the pod. */
     AlertKey ofPod() {
         return new AlertKey(alert, namespace, pod, "", detail);
     }

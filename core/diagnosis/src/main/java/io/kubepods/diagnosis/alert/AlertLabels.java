@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param limit the limit that was hit or is near, as in a spec
  * @param setting the field or option for which a value is {@code recommended}
  * @param isLeak true if steady growth has led to an OOM kill
- * @param podLabels by their key
+ * @param podLabels the pod's Kubernetes labels, by key
  * @param culprit the workload, pod or system service that has taken what the node lacks; null for other alerts
  * @param mutedBy {@link #BATCH}, {@link #NODE_ALERT} or {@link #POD_ALERTS} if the rules by workload leave the alert out; otherwise null
  * @param outsidePods {@code system_service} or {@code unknown} if the pods have not taken the memory that the node ran out of; otherwise null
@@ -51,30 +51,30 @@ public record AlertLabels(
     public static final String OVERLOADED = "overloaded";
 
     static AlertLabels ofNode(Alert alert, String problem, String cause) {
-        return ofNode(alert, problem, cause, null);
+        return ofNode(alert, problem, cause, /* culprit= */ null);
     }
 
     static AlertLabels ofNode(Alert alert, String problem, String cause, @Nullable String culprit) {
-        return ofNode(alert, problem, cause, culprit, null);
+        return ofNode(alert, problem, cause, culprit, /* outsidePods= */ null);
     }
 
     static AlertLabels ofNode(
             Alert alert, String problem, String cause, @Nullable String culprit, @Nullable String outsidePods) {
         return new AlertLabels(
                 alert.label(),
-                "",
-                "",
-                "",
+                /* namespace= */ "",
+                /* pod= */ "",
+                /* container= */ "",
                 problem,
                 cause,
-                "",
-                "",
-                "",
-                false,
+                /* limit= */ "",
+                /* setting= */ "",
+                /* recommended= */ "",
+                /* isLeak= */ false,
                 Workload.NONE,
                 Map.of(),
                 culprit,
-                null,
+                /* mutedBy= */ null,
                 outsidePods,
                 FixLabels.NONE);
     }
@@ -85,18 +85,15 @@ public record AlertLabels(
     }
 
     /**
-     * Takes the rest of the fix from newer labels. An alert can open before the pod's spec is known, and then has no value. Without the rest, its
-     * message would raise only the limit of a Guaranteed pod.
+     * Returns these labels, with the fix of newer labels if their own is incomplete. An alert can open before the pod's
+     * spec is known, and then has no value. With an incomplete fix, its message would raise only the limit of a
+     * Guaranteed pod.
      */
     AlertLabels completedBy(AlertLabels newer) {
         boolean isIncomplete = recommended.isEmpty() || fix.equals(FixLabels.NONE);
         boolean isSameFix = newer.setting.equals(setting) && newer.limit.equals(limit);
-        return isIncomplete
-                        && isSameFix
-                        && !newer.recommended.isEmpty()
-                        && !newer.fix().equals(fix)
-                ? with(newer.recommended, mutedBy, newer.fix())
-                : this;
+        boolean hasNewFix = !newer.recommended.isEmpty() && !newer.fix().equals(fix);
+        return isIncomplete && isSameFix && hasNewFix ? with(newer.recommended, mutedBy, newer.fix()) : this;
     }
 
     /** True if these labels have neither a container nor a value, and the other ones have both for the same limit. */

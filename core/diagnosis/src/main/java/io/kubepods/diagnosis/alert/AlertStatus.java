@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * An open or pending alert, for reports.
  *
  * @param value see {@link OpenAlert#value}
- * @param last when the harm last happened
+ * @param last when the problem or termination last happened
  * @param lasted the time that counts towards the trigger
- * @param waitsFor null if it is open
+ * @param waitsFor the trigger that a pending alert must meet; null if the alert is open
  */
 public record AlertStatus(
         Alert alert,

@@ -30,21 +30,18 @@ public record FixLabels(
         @Nullable Boolean hasExecProbe) {
     public static final FixLabels NONE = new FixLabels("", "", "", "", false, null);
 
-    /**
-     * @param problem the problem, with the values of its fix
-     * @param killedAt the limit of an OOM kill; otherwise ""
-     */
-    static FixLabels of(Problem problem, String setting, Resources inSpec, String killedAt, boolean hasExecProbe) {
-        List<Edit> edits = problem.edits();
+    /** Returns the labels for a problem's fix. {@code oomLimit} is the limit that an OOM kill has hit, or "". */
+    static FixLabels of(Problem withValues, String setting, Resources inSpec, String oomLimit, boolean hasExecProbe) {
+        List<Edit> edits = withValues.edits();
         Edit first = edits.isEmpty() ? null : edits.getFirst();
         return new FixLabels(
                 request(setting, inSpec),
-                first == null ? "" : otherFields(edits, first.to()),
-                otherFields(edits, killedAt),
+                first == null ? "" : laterFieldsSetTo(edits, first.to()),
+                laterFieldsSetTo(edits, oomLimit),
                 first != null && first.isOption()
                         ? first.to()
-                        : problem.addedOption().map(Edit::to).orElse(""),
-                problem.steps().contains(new Step.NoRoom(Resource.MEMORY)),
+                        : withValues.addedOption().map(Edit::to).orElse(""),
+                withValues.steps().contains(new Step.NoRoom(Resource.MEMORY)),
                 (hasExecProbe && setting.equals(Resource.CPU.limitName)) ? true : null);
     }
 
@@ -61,7 +58,7 @@ public record FixLabels(
                 .orElse("");
     }
 
-    private static String otherFields(List<Edit> edits, String value) {
+    private static String laterFieldsSetTo(List<Edit> edits, String value) {
         return edits.stream()
                 .skip(1)
                 .filter(each -> each.to().equals(value))

@@ -8,18 +8,18 @@ import io.kubepods.termination.Shortage;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Something that may open an alert. */
+/** A lasting problem or a termination that may open an alert. */
 public sealed interface Harm {
     Trigger trigger();
 
     AlertLabels labels();
 
-    /** "" for the node and the agent. */
+    /** Returns the uid of the pod; "" for a harm of the node or the agent. */
     String podUid();
 
     int severity();
 
-    /** The pod's limits that matter. A change ends the alert. */
+    /** Returns the pod's limits that matter for this harm. If they change, the alert closes. */
     SpecLimits limits();
 
     /** True if the node cannot spare what the fix needs: a higher limit, or the new request. */
@@ -32,7 +32,7 @@ public sealed interface Harm {
                 hasNoRoom() && labels().recommended().isEmpty());
     }
 
-    /** A problem that lasts, as it is now. */
+    /** The current state of a problem that lasts, such as throttling. */
     record Lasting(
             Trigger trigger,
             AlertLabels labels,
@@ -42,22 +42,25 @@ public sealed interface Harm {
             ProblemHistory history,
             boolean hasNoRoom)
             implements Harm {
-        /** For a harm of the node. */
+        /** Creates a harm of the node or the agent. */
         Lasting(Trigger trigger, AlertLabels labels, int severity, ProblemHistory history) {
-            this(trigger, labels, "", severity, SpecLimits.NONE, history, false);
+            this(trigger, labels, /* podUid= */ "", severity, SpecLimits.NONE, history, /* hasNoRoom= */ false);
         }
 
-        /** Opens the pod's own alert for any wait. The time starts now, because the check's history may be from before a culprit's fix. */
+        /**
+         * Returns a copy that opens the pod's own alert for any wait for CPUs. The copy has no history, because the
+         * check's history may be from before a culprit's fix.
+         */
         Lasting askedToAct() {
             return new Lasting(
                     CpuContention.WHEN_ASKED, labels, podUid, severity, limits, ProblemHistory.UNKNOWN, hasNoRoom);
         }
 
-        /** Keeps an open alert open, but opens none. */
+        /** Returns a copy that keeps an open alert open, but opens none. */
         public Lasting unconfirmed() {
-            ProblemHistory last =
+            ProblemHistory neverOpening =
                     new ProblemHistory(history.lasted(), history.value(), false, history.isRare(), history.quietFor());
-            return new Lasting(trigger, labels, podUid, severity, limits, last, hasNoRoom);
+            return new Lasting(trigger, labels, podUid, severity, limits, neverOpening, hasNoRoom);
         }
 
         Lasting mutedByNode() {

@@ -30,13 +30,13 @@ final class LastingAlert implements AlertMachine {
         OVER
     }
 
-    /** An alert stays open for at least this long after its problem was seen, because a problem near its threshold comes and goes. */
-    private static final Duration LEAST_HOLD = Duration.ofMinutes(3);
+    /** The shortest time that an alert outlasts its problem. A problem near its threshold comes and goes. */
+    private static final Duration MIN_HOLD = Duration.ofMinutes(3);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(15);
 
     /** At most this much of the time between two scrapes counts as time with the problem. */
-    private static final Duration LONGEST_STEP = Duration.ofMinutes(5);
+    private static final Duration MAX_COUNTED_INTERVAL = Duration.ofMinutes(5);
 
     private final AlertKey key;
     private final String podUid;
@@ -52,7 +52,7 @@ final class LastingAlert implements AlertMachine {
     /** The labels from when the alert last opened. */
     private @Nullable AlertLabels labels;
 
-    /** The latest harm that this agent has seen. */
+    /** The latest state of the problem; null if this agent has not seen it yet. */
     private Harm.@Nullable Lasting harm;
 
     LastingAlert(AlertKey key, String podUid, Instant now) {
@@ -62,16 +62,18 @@ final class LastingAlert implements AlertMachine {
         closesAt = now;
     }
 
-    /** @param found null if the problem is absent now */
+    /** Moves the alert to its next state. {@code found} is null if the problem is absent now. */
     void update(Harm.@Nullable Lasting found, PodStatus pod, Instant now) {
         if (times.last().isAfter(now)) { // the clock was set back
             closesAt = closesAt.plus(times.until(now));
             times = times.notAfter(now);
         }
-        if (pod.hasEnded() || pod.hasOtherLimits(limits) || (labels != null && isFollowedOrAccepted(labels, pod))) {
+        if (pod.hasEnded() || pod.hasOtherLimits(limits) || (labels != null && isAcceptedOrRequestChanged(labels, pod))) {
             state = State.OVER;
         } else if (pod.isUnknown()) {
-            state = isOpen() ? state : State.PAUSED;
+            if (!isOpen()) {
+                state = State.PAUSED;
+            }
         } else if (found != null && (found.history().mayOpenAlert() || isOpen())) {
             onPresent(found, now);
         } else {
@@ -79,33 +81,38 @@ final class LastingAlert implements AlertMachine {
         }
     }
 
-    private boolean isFollowedOrAccepted(AlertLabels opened, PodStatus pod) {
+    private boolean isAcceptedOrRequestChanged(AlertLabels opened, PodStatus pod) {
         return pod.accepts(opened.problem()) || pod.hasOtherRequest(opened);
     }
 
     private void onPresent(Harm.Lasting found, Instant now) {
-        Duration step = harm == null ? Duration.ZERO : times.until(now);
-        times = state == State.PENDING || state == State.FIRING
-                ? times.next(now, Recurrence.min(step, LONGEST_STEP), Duration.ZERO)
-                : times.next(now, Duration.ZERO, step);
+        Duration sinceLast = harm == null ? Duration.ZERO : times.until(now);
+        boolean wasPresent = state == State.PENDING || state == State.FIRING;
+        times = wasPresent
+                ? times.next(now, Recurrence.min(sinceLast, MAX_COUNTED_INTERVAL), /* gap= */ Duration.ZERO)
+                : times.next(now, /* moreLasted= */ Duration.ZERO, sinceLast);
         state = isOpen() ? State.FIRING : State.PENDING;
-        limits = isOpen() ? limits : found.limits();
+        if (!isOpen()) {
+            limits = found.limits();
+        }
         harm = found;
         boolean isMuted = isOpen() && series().labels().mutedBy() != null;
         if (isMuted && found.history().mayOpenAlert() && found.labels().mutedBy() == null) {
-            open();
+            open(); // again, with labels that are not muted
         }
         labels = labels == null ? null : labels.completedBy(found.labels());
         toSet = toSet.update(found.valueToSet());
         value = requireNonNullElse(found.history().value(), 1.0);
         isRare = found.history().isRare();
-        closesAt = times.goneAt(LEAST_HOLD);
+        closesAt = times.goneAt(MIN_HOLD);
     }
 
     private void onAbsent(Instant now) {
         if (isOpen() && closesAt.isAfter(now)) {
             state = State.HOLDING;
-            value = key.alert() == Alert.MEMORY_GROWS ? 0 : value; // a forecast ends with its growth
+            if (key.alert() == Alert.MEMORY_GROWS) {
+                value = 0; // a forecast ends with its growth
+            }
             return;
         }
         if (isOpen()) {
@@ -144,7 +151,10 @@ final class LastingAlert implements AlertMachine {
         return harm == null ? ProblemHistory.UNKNOWN : harm.history();
     }
 
-    /** The time that counts towards the trigger. A node's alert counts only its own time, because the pods may have waited for another culprit before. */
+    /**
+     * Returns the time that counts towards the trigger. A crowded node's alert counts only the time since this alert
+     * began, because the pods may have waited for another culprit before.
+     */
     private Duration lasted() {
         Duration ofCheck = requireNonNullElse(history().lasted(), times.lasted());
         return key.alert().joinsVictims() ? Recurrence.min(ofCheck, times.lasted()) : ofCheck;
@@ -162,7 +172,7 @@ final class LastingAlert implements AlertMachine {
         state = State.FIRING;
     }
 
-    /** True also if another container of the pod has the same alert, because one is enough. */
+    /** Returns true if the other alert of this pod says more, or is the same alert and fires for any container. */
     @Override
     public boolean isExplainedBy(AlertMachine other) {
         if (!key.hasSamePod(other.key())) {
@@ -214,11 +224,14 @@ final class LastingAlert implements AlertMachine {
                 value,
                 isOpen() ? labels : null,
                 null,
-                isOpen() ? SavedAlert.ifChanged(series()) : null,
+                isOpen() ? SavedAlert.valueIfChanged(series()) : null,
                 isRare ? true : null);
     }
 
-    /** An open alert stays open until the new agent has had the time to find the problem, because the measurements are not saved. */
+    /**
+     * Restores an alert from the state file. Measurements are not saved, so an open alert stays open until the new
+     * agent has had the time to find the problem again.
+     */
     static LastingAlert restore(SavedAlert saved, Alert alert, Instant now) {
         AlertLabels labels = saved.labels();
         String container = labels == null ? saved.limits().container() : labels.container();

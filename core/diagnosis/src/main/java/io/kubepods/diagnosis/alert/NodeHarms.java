@@ -14,7 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The harms of the node and of the agent itself. */
+/** Finds the harms of the node and of the agent itself. A harm is a problem or a kill that may open an alert. */
 public final class NodeHarms {
     private static final Trigger OOM = Trigger.at(Alert.NODE_OOM, 1);
     private static final Trigger OOM_IN_UNKNOWN_POD = Trigger.at(Alert.OOM_IN_UNKNOWN_POD, 1);
@@ -30,26 +30,26 @@ public final class NodeHarms {
     public static final OpenAlert DIAGNOSIS_FAILED = new OpenAlert(
             AlertLabels.ofNode(Alert.AGENT_IMPAIRED, "diagnosis_failed", ""), 1, ValueToSet.NONE, null, null);
 
-    /** @param impairments the values of the label {@code problem} */
+    /** Returns the current harms. Each impairment of the agent is a value of the label {@code problem}. */
     public static List<Harm> of(NodeState node, List<Termination> kills, Collection<String> impairments) {
         List<Harm> harms = new ArrayList<>();
         for (Termination kill : kills) {
             OomCause cause = requireNonNull(kill.oom()).cause();
             if (cause.isOfNode()) {
-                harms.add(ended(OOM, cause.label(), kill));
+                harms.add(killHarm(OOM, cause.label(), kill));
             } else if (kill.hasNoPod()) {
-                harms.add(ended(OOM_IN_UNKNOWN_POD, "", kill));
+                harms.add(killHarm(OOM_IN_UNKNOWN_POD, /* cause= */ "", kill));
             }
         }
-        long left = node.memory().untilEviction();
-        if (left >= 0 && left < LEFT_UNTIL_EVICTION * node.status().capacity().memoryBytes()) {
-            harms.add(lasting(NEAR_EVICTION, ""));
+        long leftBytes = node.memory().untilEviction();
+        if (leftBytes >= 0 && leftBytes < LEFT_UNTIL_EVICTION * node.status().capacity().memoryBytes()) {
+            harms.add(lastingHarm(NEAR_EVICTION, /* problem= */ ""));
         }
-        impairments.forEach(each -> harms.add(lasting(IMPAIRED, each)));
+        impairments.forEach(each -> harms.add(lastingHarm(IMPAIRED, each)));
         return harms;
     }
 
-    private static Harm lasting(Trigger trigger, String problem) {
+    private static Harm lastingHarm(Trigger trigger, String problem) {
         return new Harm.Lasting(
                 trigger,
                 AlertLabels.ofNode(trigger.alert(), problem, ""),
@@ -57,21 +57,24 @@ public final class NodeHarms {
                 ProblemHistory.UNKNOWN);
     }
 
-    private static Harm ended(Trigger trigger, String cause, Termination kill) {
+    private static Harm killHarm(Trigger trigger, String cause, Termination kill) {
         return new Harm.Terminated(
                 trigger,
                 AlertLabels.ofNode(trigger.alert(), "", cause, culprit(kill), outsidePods(kill)),
-                "",
+                /* podUid= */ "",
                 trigger.leastSeverity(),
                 SpecLimits.NONE,
                 requireNonNull(kill.id()),
                 kill.time(),
-                false,
-                null,
-                null);
+                /* hasNoRoom= */ false,
+                /* largestPart= */ null,
+                /* evicted= */ null);
     }
 
-    /** A limit that pods share can only be filled by pods. */
+    /**
+     * Returns the label for memory that was taken outside the pods; null unless the whole node ran out of memory. A
+     * limit that pods share can only be filled by pods.
+     */
     private static @Nullable String outsidePods(Termination kill) {
         Shortage shortage = kill.shortage();
         if (shortage == null || requireNonNull(kill.oom()).cause() != OomCause.NODE) {
@@ -85,8 +88,8 @@ public final class NodeHarms {
     }
 
     /** Returns the pod, workload or service that has clearly taken the node's memory; null if there is none. */
-    static @Nullable String culprit(Termination end) {
-        Shortage shortage = end.shortage();
+    static @Nullable String culprit(Termination termination) {
+        Shortage shortage = termination.shortage();
         Shortage.Use culprit = shortage == null ? null : shortage.culprit();
         return culprit == null ? null : culprit.name();
     }

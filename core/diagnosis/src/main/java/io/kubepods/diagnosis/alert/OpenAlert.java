@@ -5,8 +5,10 @@ import io.kubepods.termination.Shortage;
 import org.jspecify.annotations.Nullable;
 
 /**
+ * The labels and values that a scrape exports for an open alert.
+ *
  * @param value the number of terminations, or the {@link ProblemHistory#value} of a problem that has one; otherwise 1
- * @param evicted see {@link Harm.Terminated}
+ * @param evicted the pod's memory use if it was evicted for memory while above its request; otherwise null
  */
 public record OpenAlert(
         AlertLabels labels,

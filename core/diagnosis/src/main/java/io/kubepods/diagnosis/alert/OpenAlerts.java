@@ -24,21 +24,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each harm to its state machine, decides which alerts open, and bounds their number. */
+/**
+ * Keeps a state machine for each alert, decides which alerts open, and bounds their number. Its input is harms, which
+ * are lasting problems and terminations.
+ */
 public final class OpenAlerts {
     public static final int MAX_SERIES = 200;
 
     /** The most open alerts that are remembered, including those without a series. */
     private static final int MAX_OPEN = 300;
 
-    /** The most alerts that are pending, or only remember their terminations. They have their own room, so they never push out an open one. */
+    /** The most alerts that are pending, or only remember their terminations. They never push out an open one. */
     private static final int MAX_NOT_OPEN = 300;
 
     /** The longest usual time between two scrapes. A stopped agent has reported all terminations that are older. */
     private static final Duration SCRAPE_INTERVAL = Duration.ofMinutes(1);
 
     /** Each kind of alert gets its share within a namespace, so that a flood of failed Jobs hides no other kind. */
-    private static final FairShare<AlertMachine> FAIR = FairShare.<AlertMachine>byNamespace(
+    private static final FairShare<AlertMachine> FAIR_SHARE = FairShare.<AlertMachine>byNamespace(
                     each -> each.key().namespace())
             .thenBy(each -> each.key().alert());
 
@@ -48,7 +51,7 @@ public final class OpenAlerts {
     private final Set<AlertMachine> machines = new LinkedHashSet<>();
 
     private List<OpenAlert> series = List.of();
-    private Set<AlertKey> leftOut = Set.of();
+    private Set<AlertKey> leftOutKeys = Set.of();
     private @Nullable Instant since;
 
     private long dropped;
@@ -63,46 +66,47 @@ public final class OpenAlerts {
         return time.plus(Recurrence.LONGEST_HOLD).isAfter(now);
     }
 
-    /** @param recorded the ids of all terminations that have a record */
-    public void update(List<Harm> harms, Set<Long> recorded, Instant now) {
-        Instant from = Recurrence.min(requireNonNullElse(since, now.minus(TerminationProblems.JUST_NOW)), now);
-        since = from;
-        updateTerminations(only(Harm.Terminated.class, harms), recorded, from, now);
-        updateLasting(only(Harm.Lasting.class, harms), now);
+    /** Updates all alerts from the current harms. {@code recordedIds} are the terminations that have a record. */
+    public void update(List<Harm> harms, Set<Long> recordedIds, Instant now) {
+        Instant opensFrom = Recurrence.min(requireNonNullElse(since, now.minus(TerminationProblems.JUST_NOW)), now);
+        since = opensFrom;
+        updateTerminations(ofType(Harm.Terminated.class, harms), recordedIds, opensFrom, now);
+        updateLasting(ofType(Harm.Lasting.class, harms), now);
         openDue();
-        List<OpenAlert> next = bounded();
-        if (!next.equals(series)) {
-            isUnsaved |= !labels(next).equals(labels(series));
-            series = next;
+        List<OpenAlert> newSeries = trimToSeries();
+        if (!newSeries.equals(series)) {
+            isUnsaved |= !labelsOf(newSeries).equals(labelsOf(series));
+            series = newSeries;
         }
     }
 
     /** Returns the open alerts for a scrape, in the same list until one changes. */
     public List<OpenAlert> scrape(Instant now) {
-        for (TerminationAlert alert : only(TerminationAlert.class, machines)) {
+        for (TerminationAlert alert : ofType(TerminationAlert.class, machines)) {
             isUnsaved |= alert.scraped(now);
         }
         return series;
     }
 
-    private static <T> List<T> only(Class<T> type, Collection<?> all) {
+    private static <T> List<T> ofType(Class<T> type, Collection<?> all) {
         return all.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     private void updateLasting(List<Harm.Lasting> harms, Instant now) {
-        Map<AlertKey, Harm.Lasting> worst = new LinkedHashMap<>();
+        Map<AlertKey, Harm.Lasting> worstByKey = new LinkedHashMap<>();
         harms.forEach(harm ->
-                worst.merge(AlertKey.of(harm), harm, BinaryOperator.maxBy(Comparator.comparingInt(Harm::severity))));
-        for (LastingAlert alert : only(LastingAlert.class, machines)) {
-            advance(alert, worst.remove(alert.key()), now);
+                worstByKey.merge(AlertKey.of(harm), harm, BinaryOperator.maxBy(Comparator.comparingInt(Harm::severity))));
+        for (LastingAlert alert : ofType(LastingAlert.class, machines)) {
+            advance(alert, worstByKey.remove(alert.key()), now);
         }
-        worst.forEach((key, harm) -> {
+        worstByKey.forEach((key, harm) -> {
             if (harm.history().mayOpenAlert()) {
                 advance(new LastingAlert(key, harm.podUid(), now), harm, now);
             }
         });
     }
 
+    /** Updates a lasting alert, and drops it if it is over. The harm is null if the problem is absent. */
     private void advance(LastingAlert alert, Harm.@Nullable Lasting harm, Instant now) {
         alert.update(harm, PodStatus.of(alert.podUid(), alert.key().alert(), pods), now);
         if (alert.state() == LastingAlert.State.OVER) {
@@ -112,39 +116,42 @@ public final class OpenAlerts {
         }
     }
 
-    private void updateTerminations(List<Harm.Terminated> harms, Set<Long> recorded, Instant from, Instant now) {
+    private void updateTerminations(List<Harm.Terminated> harms, Set<Long> recordedIds, Instant opensFrom, Instant now) {
         Map<AlertKey, List<TerminationAlert>> byPod = new HashMap<>();
-        Function<AlertKey, List<TerminationAlert>> ofPod =
+        Function<AlertKey, List<TerminationAlert>> alertsOfPod =
                 key -> byPod.computeIfAbsent(key.ofPod(), _ -> new ArrayList<>());
-        only(TerminationAlert.class, machines)
-                .forEach(each -> ofPod.apply(each.key()).add(each));
-        Map<TerminationAlert, List<Harm.Terminated>> found = harms.stream()
+        ofType(TerminationAlert.class, machines)
+                .forEach(each -> alertsOfPod.apply(each.key()).add(each));
+        Map<TerminationAlert, List<Harm.Terminated>> harmsByAlert = harms.stream()
                 .filter(harm -> isRecent(harm.time(), now))
                 .sorted(Comparator.comparing(Harm.Terminated::time).thenComparingLong(Harm.Terminated::id))
-                .collect(Collectors.groupingBy(harm -> alertFor(harm, ofPod.apply(AlertKey.of(harm)))));
-        for (TerminationAlert alert : only(TerminationAlert.class, machines)) {
-            alert.tally().keepOnly(recorded);
+                .collect(Collectors.groupingBy(harm -> alertFor(harm, alertsOfPod.apply(AlertKey.of(harm)))));
+        for (TerminationAlert alert : ofType(TerminationAlert.class, machines)) {
+            alert.tally().keepOnly(recordedIds);
             PodStatus pod = PodStatus.of(alert.podUid(), alert.key().alert(), pods);
-            alert.update(found.getOrDefault(alert, List.of()), pod, from, now);
+            alert.update(harmsByAlert.getOrDefault(alert, List.of()), pod, opensFrom, now);
             if (alert.canBeForgotten(pod, now)) {
                 machines.remove(alert);
             }
         }
     }
 
-    /** Keeps the terminations of a container in one alert, even if the container gets its name late or never. Otherwise one would be sent twice. */
-    private TerminationAlert alertFor(Harm.Terminated harm, List<TerminationAlert> ofPod) {
+    /**
+     * Finds or creates the alert of a termination. The terminations of a container stay in one alert, even if the
+     * container gets its name late or never. Otherwise a termination would be reported twice.
+     */
+    private TerminationAlert alertFor(Harm.Terminated harm, List<TerminationAlert> alertsOfPod) {
         AlertKey key = AlertKey.of(harm);
-        TerminationAlert alert = ofPod.stream()
+        TerminationAlert alert = alertsOfPod.stream()
                 .filter(each -> each.hasCounted(harm))
                 .findFirst()
-                .or(() -> ofPod.stream()
+                .or(() -> alertsOfPod.stream()
                         .filter(each -> !key.container().isEmpty() && each.key().equals(key))
                         .findFirst())
-                .or(() -> ofPod.stream().filter(each -> each.mayInclude(harm)).findFirst())
+                .or(() -> alertsOfPod.stream().filter(each -> each.mayInclude(harm)).findFirst())
                 .orElseGet(() -> new TerminationAlert(key));
         if (machines.add(alert)) {
-            ofPod.add(alert);
+            alertsOfPod.add(alert);
         }
         alert.updateIdentity(harm);
         return alert;
@@ -165,38 +172,39 @@ public final class OpenAlerts {
         }
     }
 
-    private List<OpenAlert> bounded() {
+    /** Drops the alerts above the bounds, counts them, and returns the open ones' series without duplicates. */
+    private List<OpenAlert> trimToSeries() {
         List<AlertMachine> open = new ArrayList<>(machines);
         open.removeIf(each -> !each.isOpen());
-        List<AlertMachine> others = new ArrayList<>(machines);
-        others.removeIf(AlertMachine::isOpen);
-        List<AlertMachine> lost = new ArrayList<>(FAIR.trim(open, MAX_OPEN, OpenAlerts::isImportant));
-        lost.addAll(FAIR.trim(others, MAX_NOT_OPEN, OpenAlerts::isImportant));
+        List<AlertMachine> notOpen = new ArrayList<>(machines);
+        notOpen.removeIf(AlertMachine::isOpen);
+        List<AlertMachine> lost = new ArrayList<>(FAIR_SHARE.trim(open, MAX_OPEN, OpenAlerts::isImportant));
+        lost.addAll(FAIR_SHARE.trim(notOpen, MAX_NOT_OPEN, OpenAlerts::isImportant));
         lost.forEach(machines::remove);
 
         Set<AlertLabels> exported = new HashSet<>();
         open.removeIf(each -> !exported.add(each.series().labels()));
-        lost.addAll(FAIR.trim(open, MAX_SERIES, OpenAlerts::isImportant));
-        Set<AlertKey> before = leftOut;
-        leftOut = lost.stream().map(AlertMachine::key).collect(Collectors.toSet());
-        dropped += leftOut.stream().filter(each -> !before.contains(each)).count();
+        lost.addAll(FAIR_SHARE.trim(open, MAX_SERIES, OpenAlerts::isImportant));
+        Set<AlertKey> leftOutBefore = leftOutKeys;
+        leftOutKeys = lost.stream().map(AlertMachine::key).collect(Collectors.toSet());
+        dropped += leftOutKeys.stream().filter(each -> !leftOutBefore.contains(each)).count();
         return open.stream().map(AlertMachine::series).toList();
     }
 
-    /** Harm comes before a risk, and before an alert that the rules by workload leave out. */
+    /** Returns true unless the alert only warns of a risk, or is muted. A full list drops such alerts first. */
     private static boolean isImportant(AlertMachine alert) {
         return !alert.key().alert().isRisk()
                 && !(alert.isOpen() && alert.series().labels().mutedBy() != null);
     }
 
-    /** Call if the wall clock has had a step. Moves all times with it, so that no alert opens or closes because of the step. */
+    /** Moves all times by a jump of the wall clock, so that no alert opens or closes because of the jump. */
     public void moveBy(Duration step) {
         since = since == null ? null : since.plus(step);
         machines.forEach(each -> each.moveBy(step));
         isUnsaved = true;
     }
 
-    private static List<AlertLabels> labels(List<OpenAlert> alerts) {
+    private static List<AlertLabels> labelsOf(List<OpenAlert> alerts) {
         return alerts.stream().map(OpenAlert::labels).toList();
     }
 
@@ -227,14 +235,17 @@ public final class OpenAlerts {
         return since;
     }
 
-    /** Lets no termination from before this time open an alert. The previous agent has reported those, perhaps with other labels. */
+    /**
+     * Lets no termination from over a minute before {@code time} open an alert, nor one that is older than ten minutes
+     * now. The previous agent has reported those, perhaps with other labels.
+     */
     public void takeOverAt(Instant time, Instant now) {
         since = Recurrence.max(time.minus(SCRAPE_INTERVAL), now.minus(TerminationProblems.JUST_NOW));
     }
 
-    public void restore(List<SavedAlert> all, @Nullable Instant savedSince, Instant now) {
+    public void restore(List<SavedAlert> savedAlerts, @Nullable Instant savedSince, Instant now) {
         since = savedSince;
-        for (SavedAlert saved : all) {
+        for (SavedAlert saved : savedAlerts) {
             Stream.of(Alert.values())
                     .filter(alert -> alert.label().equals(saved.key().alert()))
                     .map(alert -> saved.key().countsTerminations()

@@ -43,31 +43,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the problems of one pod into harms.
+ * Turns the problems and terminations of one pod into harms, which may open alerts.
  *
- * @param pod null if the API does not have it
- * @param nodeMemory in bytes; negative if it is unknown
+ * @param pod null if the API server does not have the pod
+ * @param nodeMemory the node's memory in bytes; negative if it is unknown
  */
 public record PodHarms(
         String uid, String namespace, String name, @Nullable Pod pod, long nodeMemory, Instant now) {
 
-    /** @param addValues puts the recommended values into a problem's fix */
-    public List<Harm> of(List<Problem> problems, List<TerminationProblems.Judged> ends, UnaryOperator<Problem> addValues) {
+    /** Returns the pod's harms. {@code addValues} puts the recommended values into a problem's fix. */
+    public List<Harm> of(List<Problem> problems, List<TerminationProblems.Judged> terminations, UnaryOperator<Problem> addValues) {
         if (namespace.isEmpty()) {
-            return List.of(); // a uid has no owner. The node reports its OOM kills
+            return List.of(); // only the uid is known, so the node's alert reports the pod's OOM kills
         }
         List<Harm> harms = new ArrayList<>(0);
         for (Problem problem : problems) {
             for (Trigger trigger : Catalogue.triggers(problem.id())) {
                 if (!trigger.countsTerminations() && isHarm(problem, trigger)) {
-                    harms.add(lasting(trigger, problem, addValues.apply(problem)));
+                    harms.add(lastingHarm(trigger, problem, addValues.apply(problem)));
                 }
             }
         }
-        for (TerminationProblems.Judged each : ends) {
+        for (TerminationProblems.Judged each : terminations) {
             for (Trigger trigger : Catalogue.triggers(each.problem().id())) {
                 if (trigger.countsTerminations() && trigger.counts().test(each.end()) && isHarm(each)) {
-                    harms.add(ended(trigger, each, addValues.apply(each.problem())));
+                    harms.add(terminationHarm(trigger, each, addValues.apply(each.problem())));
                 }
             }
         }
@@ -88,31 +88,33 @@ public record PodHarms(
                         .anyMatch(each -> each.name().equals(container));
     }
 
+    /** Returns true for a recent termination that waits for no names, and is neither accepted nor cured. */
     private boolean isHarm(TerminationProblems.Judged judged) {
-        Termination end = judged.end();
+        Termination termination = judged.end();
         boolean isAccepted = judged.problem().isNote()
                 || (pod != null && Acceptance.isAccepted(judged.problem().id(), pod.accepted()));
-        boolean isCured = end.isLimitRaised() != null || changeOfLimit(end) > 0;
-        return end.isSettled() && OpenAlerts.isRecent(end.time(), now) && !isAccepted && !isCured;
+        boolean isCured = termination.isLimitRaised() != null || changeOfLimit(termination) > 0;
+        return termination.isSettled() && OpenAlerts.isRecent(termination.time(), now) && !isAccepted && !isCured;
     }
 
-    private int changeOfLimit(Termination end) {
-        return pod == null ? 0 : Recovery.changeOfLimit(end, pod);
+    /** Returns a positive number if the termination's limit has since risen, a negative one if it fell, or 0. */
+    private int changeOfLimit(Termination termination) {
+        return pod == null ? 0 : Recovery.changeOfLimit(termination, pod);
     }
 
     private PodSpec spec() {
         return pod == null ? PodSpec.NONE : pod.info().spec();
     }
 
-    private Harm lasting(Trigger trigger, Problem problem, Problem valued) {
+    private Harm lastingHarm(Trigger trigger, Problem problem, Problem withValues) {
         SpecLimits limits = SpecLimits.of(problem, spec());
         String cause = switch (trigger.alert()) {
             case POD_DOWN -> waitingReason(problem.container());
             case THROTTLED -> isOverloaded(problem) ? AlertLabels.OVERLOADED : "";
             default -> "";
         };
-        AlertLabels labels = labels(trigger, problem, valued, cause, raisedLimit(problem, limits), false, null);
-        return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.history(), hasNoRoom(valued));
+        AlertLabels labels = labels(trigger, problem, withValues, cause, raisedLimit(problem, limits), /* isLeak= */ false, /* culprit= */ null);
+        return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.history(), hasNoRoom(withValues));
     }
 
     /** Returns true if a problem of throttling is an overload. Its history has a delay of 0 while the container stays at its limit. */
@@ -129,56 +131,59 @@ public record PodHarms(
                 .orElse("");
     }
 
-    private static boolean hasNoRoom(Problem valued) {
-        return valued.steps().stream().anyMatch(each -> each instanceof Step.NoRoom || each instanceof Step.DoesNotFit);
+    private static boolean hasNoRoom(Problem withValues) {
+        return withValues.steps().stream().anyMatch(each -> each instanceof Step.NoRoom || each instanceof Step.DoesNotFit);
     }
 
-    private Harm ended(Trigger trigger, TerminationProblems.Judged judged, Problem valued) {
-        Termination end = judged.end();
+    private Harm terminationHarm(Trigger trigger, TerminationProblems.Judged judged, Problem withValues) {
+        Termination termination = judged.end();
         Problem problem = judged.problem().toBuilder()
-                .container(Known.text(end.containerName()), null)
+                .container(Known.text(termination.containerName()), null)
                 .build();
-        boolean isLeak = problem.id().equals(OomKilled.ID) && OomKilled.suspectsLeak(end);
+        boolean isLeak = problem.id().equals(OomKilled.ID) && OomKilled.suspectsLeak(termination);
         SpecLimits limits =
-                cause(end).equals(OomCause.INNER_LIMIT.label()) ? SpecLimits.NONE : SpecLimits.of(problem, spec());
-        String limit = problem.id().equals(ProbeFailed.ID) ? raisedLimit(problem, limits) : limit(end);
+                causeLabel(termination).equals(OomCause.INNER_LIMIT.label()) ? SpecLimits.NONE : SpecLimits.of(problem, spec());
+        String limit = problem.id().equals(ProbeFailed.ID) ? raisedLimit(problem, limits) : oomLimitLabel(termination);
         String cause = switch (trigger.alert()) {
-            case POD_DOWN -> exitReason(end);
+            case POD_DOWN -> exitReason(termination);
             case RESTARTS_WHILE_THROTTLED ->
-                end.containers().stream().anyMatch(each -> each.overloaded() != null) ? AlertLabels.OVERLOADED : "";
-            default -> cause(end);
+                termination.containers().stream().anyMatch(each -> each.overloaded() != null) ? AlertLabels.OVERLOADED : "";
+            default -> causeLabel(termination);
         };
         AlertLabels labels = labels(
                 trigger,
                 problem,
-                valued,
+                withValues,
                 cause,
                 limit,
                 isLeak,
-                trigger.alert() == Alert.EVICTED ? NodeHarms.culprit(end) : null);
+                trigger.alert() == Alert.EVICTED ? NodeHarms.culprit(termination) : null);
         int severity = (int) Math.ceil(judged.severity());
-        int adjustment = OomScoreAdj.of(spec(), spec().container(end.container()), Math.max(1, nodeMemory));
+        int oomScoreAdj = OomScoreAdj.of(spec(), spec().container(termination.container()), Math.max(1, nodeMemory));
         return new Harm.Terminated(
                 trigger,
                 labels,
                 uid,
                 severity,
                 limits,
-                requireNonNull(end.id()),
-                end.time(),
-                hasNoRoom(valued),
-                LargestPart.of(end, adjustment),
-                evictedAboveRequest(end));
+                requireNonNull(termination.id()),
+                termination.time(),
+                hasNoRoom(withValues),
+                LargestPart.of(termination, oomScoreAdj),
+                evictedAboveRequest(termination));
     }
 
-    /** Only an eviction for memory has a shortage. */
-    private static Shortage.@Nullable Use evictedAboveRequest(Termination end) {
-        Shortage shortage = end.cause() == TerminationCause.EVICTED ? end.shortage() : null;
+    /** Returns the pod's memory use if it was evicted for memory while above its request; otherwise null. */
+    private static Shortage.@Nullable Use evictedAboveRequest(Termination termination) {
+        Shortage shortage = termination.cause() == TerminationCause.EVICTED ? termination.shortage() : null;
         Shortage.Use victim = shortage == null ? null : shortage.victim();
         return victim != null && victim.aboveRequest() > 0 ? victim : null;
     }
 
-    /** The kubelet alternates between two reasons for a failed pull, which would give replicas two alerts. */
+    /**
+     * Returns why the container waits, or "". The kubelet alternates between two reasons for a failed pull. They are
+     * merged, or replicas would have two alerts.
+     */
     private String waitingReason(@Nullable String container) {
         return Stream.ofNullable(pod)
                 .flatMap(each -> each.lifecycle().unready().stream())
@@ -189,34 +194,35 @@ public record PodHarms(
                 .replace("ErrImagePull", "ImagePullBackOff");
     }
 
-    private static String exitReason(Termination end) {
+    private static String exitReason(Termination termination) {
         ContainerExit exit =
-                end.containers().isEmpty() ? null : end.containers().getFirst().exit();
+                termination.containers().isEmpty() ? null : termination.containers().getFirst().exit();
         return exit == null ? "" : (exit.reason() + " (exit code " + exit.code() + ")").strip();
     }
 
-    private static String cause(Termination end) {
-        OomIncident oom = end.oom();
-        if (end.followsFailedResize()) {
+    /** Returns the cause of an OOM kill, or the resource for which the pod was evicted; otherwise "". */
+    private static String causeLabel(Termination termination) {
+        OomIncident oom = termination.oom();
+        if (termination.followsFailedResize()) {
             return AlertLabels.FAILED_RESIZE;
         }
-        if (end.isSuspectedOom()) {
+        if (termination.isSuspectedOom()) {
             return OomCause.UNKNOWN.label();
         }
-        if (end.cause() == TerminationCause.OOM) {
+        if (termination.cause() == TerminationCause.OOM) {
             return (oom == null ? OomCause.UNKNOWN : oom.cause()).label();
         }
-        Lifecycle.Disruption disruption = end.disruption();
+        Lifecycle.Disruption disruption = termination.disruption();
         return disruption == null ? "" : requireNonNullElse(disruption.resource(), "");
     }
 
     /**
-     * Returns "" also if the pod has a lower limit by now, or after a failed resize. With the old limit, the rules would bring back the alert from
-     * before the resize, and its advice.
+     * Returns the limit that an OOM kill has hit, or "". It is "" also after a change of the limit or a failed resize.
+     * With the old limit, the rules would bring back the alert from before the resize, and its advice.
      */
-    private String limit(Termination end) {
-        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
-        return oom != null && Value.isNumber(oom.limitBytes()) && changeOfLimit(end) == 0 && !end.followsFailedResize()
+    private String oomLimitLabel(Termination termination) {
+        OomIncident oom = termination.cause() == TerminationCause.OOM ? termination.oom() : null;
+        return oom != null && Value.isNumber(oom.limitBytes()) && changeOfLimit(termination) == 0 && !termination.followsFailedResize()
                 ? HumanUnits.limit(oom.limitBytes())
                 : "";
     }
@@ -224,18 +230,18 @@ public record PodHarms(
     private AlertLabels labels(
             Trigger trigger,
             Problem problem,
-            Problem valued,
+            Problem withValues,
             String cause,
             String limit,
             boolean isLeak,
             @Nullable String culprit) {
-        Optional<String> raised =
+        Optional<String> raisedSetting =
                 problem.raise().filter(_ -> problem.raisesFirst()).map(Raise::setting);
         // An alert has only the first choice of a fix.
-        Optional<Edit> edit = valued.edits().stream().findFirst().filter(each -> each.container() == null);
-        String setting = edit.map(Edit::field).or(() -> raised).orElse("");
+        Optional<Edit> edit = withValues.edits().stream().findFirst().filter(each -> each.container() == null);
+        String setting = edit.map(Edit::field).or(() -> raisedSetting).orElse("");
         String container = requireNonNullElse(problem.container(), "");
-        String killedAt = problem.id().equals(OomKilled.ID) ? limit : "";
+        String oomLimit = problem.id().equals(OomKilled.ID) ? limit : "";
         return new AlertLabels(
                 trigger.alert().label(),
                 namespace,
@@ -251,12 +257,12 @@ public record PodHarms(
                 pod == null ? Map.of() : pod.info().labels(),
                 culprit,
                 mutedBy(trigger.alert()),
-                null,
+                /* outsidePods= */ null,
                 FixLabels.of(
-                        valued,
+                        withValues,
                         setting,
                         spec().container(container).resources(),
-                        killedAt,
+                        oomLimit,
                         pod != null && pod.lifecycle().container(container).hasExecProbe()));
     }
 
@@ -267,7 +273,10 @@ public record PodHarms(
         return isExpectedOfBatch(alert) ? AlertLabels.BATCH : null;
     }
 
-    /** True for the waits and the OOM loops of batch work. It is meant to use all the CPU that it gets, and its retries are no reason for a page. */
+    /**
+     * Returns true for the CPU waits and the OOM loops of batch work. Such work is meant to use all the CPU that it
+     * gets, and its retries are no reason to page someone.
+     */
     private boolean isExpectedOfBatch(Alert alert) {
         if (pod == null || !pod.isBatch()) {
             return false;

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the API says about the pod of an alert.
  *
- * @param pod null for the node, and if the API does not have it
- * @param isDeleted true only if that is certain
- * @param isUnknown true if the alert depends on a status that is outdated or missing. It then neither opens nor closes
+ * @param pod null for an alert of the node, and if the API server does not have the pod
+ * @param isDeleted true only if the pod is certainly deleted
+ * @param isUnknown true if the needed status is outdated or missing. The alert then neither opens nor closes
  */
 record PodStatus(@Nullable Pod pod, boolean isDeleted, boolean isUnknown) {
     static final PodStatus NONE = new PodStatus(null, false, false);
@@ -24,7 +24,7 @@ record PodStatus(@Nullable Pod pod, boolean isDeleted, boolean isUnknown) {
         Pod pod = pods.find(uid);
         boolean isOutdated = pods.isOutdated();
         if (pod == null) {
-            return new PodStatus(null, !isOutdated, isOutdated);
+            return new PodStatus(/* pod= */ null, /* isDeleted= */ !isOutdated, /* isUnknown= */ isOutdated);
         }
         boolean isDeleted = pod.lifecycle().isDeleted();
         return new PodStatus(pod, isDeleted, isOutdated && !isDeleted && alert.needsStatus());

@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The times of a harm that comes and goes.
+ * The times of a problem that comes and goes. For example, its longest gap was 4 minutes, and it was last seen at
+ * 12:00. With a {@code minHold} of 3 minutes, {@link #goneAt} returns 12:08.
  *
- * @param last when it was last seen
+ * @param last when the problem was last seen
  * @param lasted the time that counts towards its {@link Trigger}
  */
 record Recurrence(Instant last, Duration lasted, Duration longestGap) {
@@ -20,22 +21,22 @@ record Recurrence(Instant last, Duration lasted, Duration longestGap) {
         return Duration.between(last, time);
     }
 
-    Recurrence next(Instant time, Duration more, Duration gap) {
-        return new Recurrence(time, lasted.plus(more), max(longestGap, gap));
+    Recurrence next(Instant time, Duration moreLasted, Duration gap) {
+        return new Recurrence(time, lasted.plus(moreLasted), max(longestGap, gap));
     }
 
     Recurrence movedBy(Duration step) {
         return new Recurrence(last.plus(step), lasted, longestGap);
     }
 
-    /** For a clock that was set back unnoticed: by a few seconds, or during a reboot. */
+    /** Caps {@code last} at now, for a clock that was set back unnoticed: by a few seconds, or during a reboot. */
     Recurrence notAfter(Instant now) {
         return last.isAfter(now) ? new Recurrence(now, lasted, longestGap) : this;
     }
 
-    /** A harm is gone when it has stayed away for twice its longest gap. */
-    Instant goneAt(Duration leastHold) {
-        return last.plus(min(LONGEST_HOLD, max(leastHold, longestGap.multipliedBy(2))));
+    /** Returns when the problem counts as gone: after twice its longest gap, from {@code minHold} up to an hour. */
+    Instant goneAt(Duration minHold) {
+        return last.plus(min(LONGEST_HOLD, max(minHold, longestGap.multipliedBy(2))));
     }
 
     static <T extends Comparable<T>> T min(T a, T b) {

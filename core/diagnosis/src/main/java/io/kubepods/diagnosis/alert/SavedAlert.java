@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * An {@link AlertMachine} in the state file. A new component must be nullable.
  *
  * @param labels null unless the alert is open
- * @param toSet null unless it differs from the labels of an open alert
+ * @param toSet the current recommended value; null unless it differs from the labels of an open alert
  * @param isRare true as in {@link io.kubepods.diagnosis.problems.ProblemHistory#isRare}, and otherwise null
  * @param counted null for a problem that lasts
  */
@@ -27,17 +27,18 @@ public record SavedAlert(
         @Nullable ValueToSet toSet,
         @Nullable Boolean isRare) {
 
-    /** @param detail the container for the terminations of a pod, and otherwise {@link AlertKey#detail} */
+    /** The saved {@link AlertKey}. For the terminations of a pod, {@code detail} has the container's name. */
     public record Key(String alert, String namespace, String pod, String detail, boolean countsTerminations) {}
 
     /**
-     * @param ids of the terminations that have been counted
-     * @param rounds like the value, but kills at the same moment count once
+     * The terminations that an alert has counted.
+     *
+     * @param rounds the number of terminations, in which kills at the same moment count once
      * @param state the name of a {@link TerminationAlert.State}
      */
     public record Counted(List<Long> ids, int rounds, String state) {}
 
-    static @Nullable ValueToSet ifChanged(OpenAlert alert) {
+    static @Nullable ValueToSet valueIfChanged(OpenAlert alert) {
         return alert.toSet().equals(ValueToSet.of(alert.labels())) ? null : alert.toSet();
     }
 

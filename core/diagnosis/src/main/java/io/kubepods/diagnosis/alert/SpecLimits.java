@@ -12,7 +12,8 @@ import io.kubepods.model.kubelet.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limits of one resource in a pod's spec. Absent ones are negative. The components are stored in the state file.
+ * The limits of one resource in a pod's spec, in millicores or bytes. Absent ones are negative. The components are
+ * stored in the state file.
  *
  * @param resource {@link Problem#CPU}, {@link Problem#MEMORY}, or "" if no limit matters
  * @param isOwnLimit true if a change of the pod's limit is ignored, because other containers change it too. Null counts as false
@@ -50,14 +51,14 @@ public record SpecLimits(
 
     /** True if the spec now has other limits. False during a resize, because the kernel may still have the old ones. */
     boolean differFrom(PodSpec spec) {
-        SpecLimits current = of(resource, container, false, spec);
+        SpecLimits current = of(resource, container, /* isOwnLimit= */ false, spec);
         boolean podMatters = !Boolean.TRUE.equals(isOwnLimit) || ofContainer <= 0;
         return spec.isKnown()
                 && !spec.resize().isUnderWay()
                 && (current.ofContainer != ofContainer || (podMatters && current.ofPod != ofPod));
     }
 
-    /** Returns "" if there is no such limit. */
+    /** Returns the pod's or the container's limit as in a spec, such as {@code 500m}; "" if there is none. */
     String text(boolean isOfPod) {
         long limit = isOfPod ? ofPod : ofContainer;
         if (limit <= 0) {

@@ -35,13 +35,16 @@ final class TerminationAlert implements AlertMachine {
         ENDING
     }
 
-    /** An open alert stays at least this long after a scrape has first seen it, so that a second Prometheus sees it too. */
+    /** The shortest time that an alert stays open after its first scrape, so that a second Prometheus sees it too. */
     private static final Duration GRACE = Duration.ofMinutes(2);
 
     /** The longest gap in scrapes that does not fire KubepodsAgentDown. The agent cannot detect it, because a scrape that times out looks normal. */
     private static final Duration LONGEST_SILENT_GAP = Duration.ofMinutes(10);
 
-    /** After a longer pause, an alert that is not open counts from zero. The warning about OOM kills waits longer, so that rare kills are one alert. */
+    /**
+     * The pause between terminations after which an alert that is not open counts from zero. The warning about OOM
+     * kills waits an hour instead, so that rare kills are one alert.
+     */
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
 
     private final TerminationTally tally;
@@ -56,7 +59,7 @@ final class TerminationAlert implements AlertMachine {
 
     private ValueToSet toSet = ValueToSet.NONE;
 
-    // Of the newest termination. They are not saved, because the record has them.
+    // Details of the newest termination. They are not saved, because the termination's record has them.
     private @Nullable LargestPart largestPart;
     private Shortage.@Nullable Use evicted;
 
@@ -83,9 +86,9 @@ final class TerminationAlert implements AlertMachine {
                         harm.labels().container());
     }
 
-    /** True if the harm can be of this alert's container, although one of the two lacks the container's name. */
+    /** Returns true if the alert or the termination lacks a container's name, and their limits do not differ. */
     boolean mayInclude(Harm.Terminated harm) {
-        String limit = isOpen() ? series().labels().limit() : limits.text(false);
+        String limit = isOpen() ? series().labels().limit() : limits.text(/* isOfPod= */ false);
         return (key.container().isEmpty() || harm.labels().container().isEmpty())
                 && !areDifferent(limit, harm.labels().limit());
     }
@@ -104,13 +107,17 @@ final class TerminationAlert implements AlertMachine {
      * pod's name. Call for each termination before {@link #update}.
      */
     void updateIdentity(Harm.Terminated harm) {
-        key = key.container().isEmpty() ? AlertKey.of(harm) : key;
+        if (key.container().isEmpty()) {
+            key = AlertKey.of(harm);
+        }
         podUid = harm.podUid();
     }
 
     /**
-     * @param harms the oldest first, including those that it has already counted
-     * @param since an earlier termination counts, but opens no alert
+     * Counts the new terminations, and moves the alert to its next state.
+     *
+     * @param harms the terminations, oldest first, including those that are already counted
+     * @param since the time from which a termination can open the alert. Earlier ones only count
      */
     void update(List<Harm.Terminated> harms, PodStatus pod, Instant since, Instant now) {
         candidate = null;
@@ -125,6 +132,19 @@ final class TerminationAlert implements AlertMachine {
             closeForNewSpec(pod);
         }
         boolean isOngoing = !pod.isDeleted() && harms.stream().anyMatch(harm -> harm.severity() > 0);
+        if (addTerminations(harms, pod, since, now)) {
+            state = isOpen() ? State.UNSCRAPED : State.PENDING;
+            closesAt = tally.goneAt();
+        } else {
+            advanceWithoutNewTermination(isOngoing, pod, now);
+        }
+        if (state == State.PENDING && !harms.isEmpty()) {
+            chooseCandidate(harms, isOngoing, now);
+        }
+    }
+
+    /** Counts the unseen terminations, and takes the details of all. Returns true if a new one can open the alert. */
+    private boolean addTerminations(List<Harm.Terminated> harms, PodStatus pod, Instant since, Instant now) {
         boolean hasNews = false;
         for (Harm.Terminated harm : harms) {
             if (!harm.time().isAfter(now) && tally.markSeen(harm)) {
@@ -138,15 +158,7 @@ final class TerminationAlert implements AlertMachine {
             largestPart = harm.largestPart();
             evicted = harm.evicted();
         }
-        if (hasNews) {
-            state = isOpen() ? State.UNSCRAPED : State.PENDING;
-            closesAt = tally.goneAt();
-        } else {
-            age(isOngoing, pod, now);
-        }
-        if (state == State.PENDING && !harms.isEmpty()) {
-            chooseCandidate(harms, isOngoing, now);
-        }
+        return hasNews;
     }
 
     /**
@@ -171,10 +183,13 @@ final class TerminationAlert implements AlertMachine {
         if (!isOpen() && tally.times().until(harm.time()).compareTo(longestPause) > 0) {
             reset();
         }
-        limits = isOpen() ? limits : harm.limits();
+        if (!isOpen()) {
+            limits = harm.limits();
+        }
         tally.add(harm);
     }
 
+    /** Closes the alert and resets its count. An OOM loop that has fired keeps its count until its pod ends. */
     private void closeForNewSpec(PodStatus pod) {
         if (hasFired && key.alert() == Alert.OOM_LOOP && !pod.hasEnded()) {
             close();
@@ -191,23 +206,27 @@ final class TerminationAlert implements AlertMachine {
     private void reset() {
         close();
         hasFired = false;
-        tally.startAgain();
+        tally.resetCount();
     }
 
-    private void age(boolean isOngoing, PodStatus pod, Instant now) {
+    private void advanceWithoutNewTermination(boolean isOngoing, PodStatus pod, Instant now) {
         if (state == State.FIRING && !isOngoing) {
             state = State.ENDING;
             closesAt = Recurrence.min(closesAt, endOfGrace(pod, now));
-        } else if (state == State.ENDING && isOngoing) { // a new pod has its name and its limits
+        } else if (state == State.ENDING && isOngoing) { // a new pod has the old pod's name and limits
             state = State.FIRING;
             closesAt = tally.goneAt();
         }
-        if (state == State.UNSCRAPED ? tally.isOld(now) : !closesAt.isAfter(now)) {
+        boolean hasExpired = state == State.UNSCRAPED ? tally.isOld(now) : !closesAt.isAfter(now);
+        if (hasExpired) {
             state = State.IDLE;
         }
     }
 
-    /** Batch work is often deleted right after its kill or eviction, and no later pod may report it again. So its alert outlasts a gap of scrapes. */
+    /**
+     * Returns the latest time at which an ending alert closes. The OOM or eviction alert of batch work outlasts a gap
+     * in scrapes, because such a pod is often deleted at once, and no later pod may report the problem again.
+     */
     private Instant endOfGrace(PodStatus pod, Instant now) {
         boolean isHeld = (key.alert() == Alert.OOM || key.alert() == Alert.EVICTED) && pod.mayBeBatch();
         return Recurrence.max(now.plus(GRACE), isHeld ? tally.times().last().plus(LONGEST_SILENT_GAP) : now);
@@ -218,17 +237,20 @@ final class TerminationAlert implements AlertMachine {
         Harm.Terminated newest = harms.getLast();
         Trigger trigger = newest.trigger();
         boolean goesOn = isOngoing && closesAt.isAfter(now) && newest.severity() >= trigger.leastSeverity();
-        candidate = trigger.terminations() == 1 || goesOn ? named(newest, harms) : null;
+        candidate = trigger.terminations() == 1 || goesOn ? preferNamed(newest, harms) : null;
     }
 
-    /** While the API server is down, a restarted container has no name. An earlier kill at the same limit may have one. */
-    private static Harm.Terminated named(Harm.Terminated newest, List<Harm.Terminated> harms) {
+    /**
+     * Returns the latest termination at the same limit that has the container name and value which the newest lacks;
+     * otherwise the newest. While the API server is down, a restarted container has no name.
+     */
+    private static Harm.Terminated preferNamed(Harm.Terminated newest, List<Harm.Terminated> harms) {
         return harms.stream()
                 .filter(each -> newest.labels().isNamedBy(each.labels()))
                 .reduce(newest, (_, later) -> later);
     }
 
-    /** Returns true if this scrape is the first to see a termination. */
+    /** Records a scrape. Returns true if it is the first scrape to see a termination. */
     boolean scraped(Instant now) {
         if (state != State.UNSCRAPED) {
             return false;
@@ -280,7 +302,7 @@ final class TerminationAlert implements AlertMachine {
         hasFired = true;
     }
 
-    /** The terminations of one container do not explain those of another. */
+    /** Returns true if the other alert of this pod says more. Terminations explain only their own container's. */
     @Override
     public boolean isExplainedBy(AlertMachine other) {
         return other.key().alert().explains(key.alert())
@@ -289,7 +311,7 @@ final class TerminationAlert implements AlertMachine {
                         || key.container().equals(other.key().container()));
     }
 
-    /** The other alert has reported these terminations, so only a new one can open this alert. */
+    /** Makes the alert idle until a new termination, because the other alert has reported the earlier ones. */
     @Override
     public void suppress() {
         state = State.IDLE;
@@ -348,7 +370,7 @@ final class TerminationAlert implements AlertMachine {
                 tally.count(),
                 isOpen() ? labels : null,
                 tally.save(state.name()),
-                isOpen() ? SavedAlert.ifChanged(series()) : null,
+                isOpen() ? SavedAlert.valueIfChanged(series()) : null,
                 null);
     }
 

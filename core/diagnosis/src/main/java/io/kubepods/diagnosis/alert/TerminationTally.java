@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Counts the terminations of one alert. The count continues when the log drops their records. */
+/**
+ * Counts the terminations of one alert. The count continues when the log drops their records. For example, kills at 0
+ * s, 0.5 s and 60 s give a count of 3 in 2 rounds, which have lasted 60 s.
+ */
 final class TerminationTally {
     /** The ids of the counted terminations that still have a record. */
     private final Set<Long> ids = new TreeSet<>();
@@ -37,20 +40,20 @@ final class TerminationTally {
         count++;
     }
 
-    void startAgain() {
+    void resetCount() {
         count = 0;
         rounds = 0;
     }
 
-    void keepOnly(Set<Long> recorded) {
-        ids.retainAll(recorded);
+    void keepOnly(Set<Long> recordedIds) {
+        ids.retainAll(recordedIds);
     }
 
     boolean hasRecords() {
         return !ids.isEmpty();
     }
 
-    /** For a clock that was set back. Returns by how much the last termination was moved. */
+    /** Caps the last termination's time at now, for a clock that was set back. Returns by how much it moved. */
     Duration moveBefore(Instant now) {
         Instant last = times.last();
         times = times.notAfter(now);
@@ -77,6 +80,7 @@ final class TerminationTally {
         return times.goneAt(TerminationProblems.JUST_NOW);
     }
 
+    /** Returns true if the last termination was at least an hour ago. */
     boolean isOld(Instant now) {
         return !OpenAlerts.isRecent(times.last(), now);
     }

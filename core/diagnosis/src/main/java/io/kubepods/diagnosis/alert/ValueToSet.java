@@ -14,7 +14,7 @@ public record ValueToSet(String setting, String text, boolean hasNoRoom) {
         return new ValueToSet(labels.setting(), labels.recommended(), false);
     }
 
-    /** Keeps this value if the newer one is unknown, as after the pod's deletion, or is for another setting. */
+    /** Returns the newer value, unless it is for another setting or unknown, as after the pod's deletion. */
     ValueToSet update(ValueToSet newer) {
         return newer.setting.equals(setting) && (newer.hasNoRoom || !newer.text.isEmpty()) ? newer : this;
     }
