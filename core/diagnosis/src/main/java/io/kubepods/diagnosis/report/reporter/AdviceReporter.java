@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link AdviceReport}. */
 public final class AdviceReporter {
-    private static final double MILLIS = 1e3;
+    private static final double MILLIS_PER_CORE = 1e3;
 
     private record Row(String namespace, String pod, Recommendation advice, List<Problem> problems) {
         String name() {
@@ -43,7 +43,7 @@ public final class AdviceReporter {
 
     private AdviceReporter() {}
 
-    /** @param isWanted chooses the namespaces to report */
+    /** Returns the advice for the containers of the namespaces that {@code isWanted} accepts, most urgent first. */
     public static AdviceReport report(
             NodeModel model, List<PodRecommendation> allPods, NodeReport diagnosed, Predicate<String> isWanted) {
         List<PodRecommendation> pods =
@@ -57,29 +57,7 @@ public final class AdviceReporter {
         Set<String> advised = new HashSet<>(rows.keySet());
         Map<String, PodSpec> specs = new HashMap<>();
         model.pods().forEach(pod -> specs.put(pod.toString(), pod.spec()));
-        for (ContainerReport container : diagnosed.containers()) {
-            Set<Resource> lacking = lacking(container.problems());
-            if (!lacking.isEmpty() && isWanted.test(container.namespace())) {
-                // Adds a row even without a recommendation. Otherwise a plugin would lower the value because of earlier
-                // days.
-                String pod = container.namespace() + "/" + container.pod();
-                String name = pod + "/" + container.container();
-                Row row = rows.get(name);
-                PodSpec spec = specs.getOrDefault(pod, PodSpec.NONE);
-                Recommendation advice = row == null
-                        ? Recommendation.unobserved(
-                                container.container(),
-                                spec.container(container.container()).resources())
-                        : row.advice;
-                rows.put(
-                        name,
-                        new Row(
-                                container.namespace(),
-                                container.pod(),
-                                advice.withProblems(lacking),
-                                container.problems()));
-            }
-        }
+        addProblems(rows, diagnosed, specs, isWanted);
         List<Row> all = rows.values().stream()
                 .sorted(Comparator.comparingDouble((Row each) -> -each.advice.risk())
                         .thenComparingDouble(each -> -each.advice.savings())
@@ -102,23 +80,52 @@ public final class AdviceReporter {
                 all.stream()
                                 .mapToLong(each -> each.advice.surplus().cpuMillis())
                                 .sum()
-                        / MILLIS,
+                        / MILLIS_PER_CORE,
                 all.stream()
                         .mapToLong(each -> each.advice.surplus().memoryBytes())
                         .sum(),
                 unobserved,
-                new AdviceReport.Shares(share(node, running, Resource.CPU), share(node, running, Resource.MEMORY)),
+                new AdviceReport.Shares(requestedShare(node, running, Resource.CPU), requestedShare(node, running, Resource.MEMORY)),
                 all.stream().map(AdviceReporter::container).toList());
     }
 
-    private static Set<Resource> lacking(List<Problem> problems) {
+    /**
+     * Adds each container's CPU and memory problems to its row. A container without a recommendation gets a row too.
+     * Otherwise a plugin would lower its values because of earlier days.
+     */
+    private static void addProblems(
+            Map<String, Row> rows, NodeReport diagnosed, Map<String, PodSpec> specs, Predicate<String> isWanted) {
+        for (ContainerReport container : diagnosed.containers()) {
+            Set<Resource> lacking = resourcesWithProblems(container.problems());
+            if (!lacking.isEmpty() && isWanted.test(container.namespace())) {
+                String pod = container.namespace() + "/" + container.pod();
+                String name = pod + "/" + container.container();
+                Row row = rows.get(name);
+                PodSpec spec = specs.getOrDefault(pod, PodSpec.NONE);
+                Recommendation advice = row == null
+                        ? Recommendation.unobserved(
+                                container.container(),
+                                spec.container(container.container()).resources())
+                        : row.advice;
+                rows.put(
+                        name,
+                        new Row(
+                                container.namespace(),
+                                container.pod(),
+                                advice.withProblems(lacking),
+                                container.problems()));
+            }
+        }
+    }
+
+    private static Set<Resource> resourcesWithProblems(List<Problem> problems) {
         return Stream.of(Resource.values())
                 .filter(resource -> problems.stream()
                         .anyMatch(each -> Code.of(resource).text().equals(each.resource())))
                 .collect(Collectors.toSet());
     }
 
-    private static AdviceReport.@Nullable Share share(NodeState node, List<PodRecommendation> pods, Resource resource) {
+    private static AdviceReport.@Nullable Share requestedShare(NodeState node, List<PodRecommendation> pods, Resource resource) {
         long allocatable = resource.in(node.status().allocatable());
         long requested = resource.in(node.totals().requests());
         long added =
@@ -134,7 +141,7 @@ public final class AdviceReporter {
                 row.namespace,
                 row.pod,
                 advice.container(),
-                minutes(advice),
+                observedMinutes(advice),
                 advice.savings(),
                 settings(advice, row.problems),
                 podSettings(advice),
@@ -145,7 +152,7 @@ public final class AdviceReporter {
                         .toList());
     }
 
-    /** Names the limit, because the plugin may choose another one. */
+    /** Returns a note on the runtime option of a fix. It names the limit, because the plugin may choose another. */
     private static Stream<String> optionNote(Problem problem) {
         return problem
                 .addedOption()
@@ -174,22 +181,22 @@ public final class AdviceReporter {
 
     private static PodReport.Recommended recommended(Recommendation measured, Diagnosis ofPod) {
         List<Problem> problems = ofPod.about(measured.container()).problems();
-        Recommendation advice = measured.withProblems(lacking(problems));
+        Recommendation advice = measured.withProblems(resourcesWithProblems(problems));
         List<SideEffect> notes = Stream.concat(
                         advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream())
                 .toList();
         return new PodReport.Recommended(
                 advice.container(),
-                minutes(advice),
+                observedMinutes(advice),
                 settings(advice, problems).stream()
-                        .map(each -> besideFix(each, problems))
+                        .map(each -> optionalIfNotInFix(each, problems))
                         .toList(),
                 podSettings(advice),
                 notes.stream().map(AdviceSentences::of).toList());
     }
 
     /** Marks a raise as optional if the fixes change only other settings of its resource. The YAML then has the same changes as the fixes. */
-    private static AdviceReport.Setting besideFix(AdviceReport.Setting setting, List<Problem> problems) {
+    private static AdviceReport.Setting optionalIfNotInFix(AdviceReport.Setting setting, List<Problem> problems) {
         String resource = setting.setting().substring(setting.setting().lastIndexOf('.'));
         List<String> fixed = problems.stream()
                 .flatMap(problem -> problem.edits().stream())
@@ -210,7 +217,7 @@ public final class AdviceReporter {
                 Code.of(reason.kind()));
     }
 
-    /** Shows the value of a problem's fix, if the recommendation has none. */
+    /** Returns the setting with the value from a problem's fix, if that differs from the recommended one. */
     private static AdviceReport.Setting withEstimate(AdviceReport.Setting setting, List<Problem> problems) {
         Basis reason = Basis.step(Basis.Kind.RAISED_WITH_PROBLEM);
         return problems.stream()
@@ -230,7 +237,7 @@ public final class AdviceReporter {
                 .orElse(setting);
     }
 
-    private static @Nullable Integer minutes(Recommendation advice) {
+    private static @Nullable Integer observedMinutes(Recommendation advice) {
         return advice.observed().isZero()
                 ? null
                 : (int) Math.max(1, advice.observed().toMinutes());
@@ -249,15 +256,15 @@ public final class AdviceReporter {
                 .toList();
     }
 
-    private static AdviceReport.Setting setting(String name, ResourceSetting of) {
+    private static AdviceReport.Setting setting(String name, ResourceSetting advice) {
         return new AdviceReport.Setting(
                 name,
-                text(of, of.inSpec()),
-                text(of, of.recommended()),
-                text(of, of.need()),
-                of.change() == null ? null : Code.of(of.change()),
-                AdviceSentences.of(of.reason()),
-                Code.of(of.reason().kind()));
+                text(advice, advice.inSpec()),
+                text(advice, advice.recommended()),
+                text(advice, advice.need()),
+                advice.change() == null ? null : Code.of(advice.change()),
+                AdviceSentences.of(advice.reason()),
+                Code.of(advice.reason().kind()));
     }
 
     private static @Nullable String text(ResourceSetting setting, long amount) {

@@ -12,6 +12,7 @@ import io.kubepods.diagnosis.sizing.SideEffect;
 public final class AdviceSentences {
     private AdviceSentences() {}
 
+    /** Returns the reason for a recommended value, as a phrase that follows the value. */
     public static String of(Basis basis) {
         if (basis.isStep()) {
             String reason = switch (basis.kind()) {
@@ -30,10 +31,10 @@ public final class AdviceSentences {
             case THROTTLED_BY_POD -> "at least, because it throttles the container now";
             case CPU_CONTENTION -> "at least, because it waited for a free CPU " + amount + " % of the time";
             case USUAL_CPU -> "enough for 95 % of the time";
-            case CPU_BURSTS -> "enough for 99 % of periods" + busiest(amount);
+            case CPU_BURSTS -> "enough for 99 % of periods" + busiestPeriodClause(amount);
             case NO_DELAY -> "enough, because it causes no recurring delay";
             case CPU_START -> "less would slow down its start";
-            case WORKING_SET -> "the highest working set" + cache(amount);
+            case WORKING_SET -> "the highest working set" + unusedCacheClause(amount);
             case WITHOUT_CACHE -> "the rest of its working set is cache that the kernel can reclaim";
             case MEMORY_PEAK -> "its highest peak took up to " + QuantityText.measured(amount);
             case MEMORY_NEED -> "the highest need and a margin";
@@ -109,11 +110,11 @@ public final class AdviceSentences {
         };
     }
 
-    private static String busiest(long millis) {
-        return millis == Value.ABSENT ? "" : "; the busiest 100 ms took " + QuantityText.milliCpu(millis);
+    private static String busiestPeriodClause(long millicores) {
+        return millicores == Value.ABSENT ? "" : "; the busiest 100 ms took " + QuantityText.milliCpu(millicores);
     }
 
-    private static String cache(long bytes) {
+    private static String unusedCacheClause(long bytes) {
         return bytes == Value.ABSENT
                 ? ""
                 : "; another " + QuantityText.measured(bytes) + " are page cache that looks unused";

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The last ten minutes of a container before its restarts. A row shows them, as the container's graph does. */
+/** The measurements of the last ten minutes from before a container's restarts, for its row in the node's report. */
 final class EarlierInstances {
     private record Point(long secondsAgo, long value) {}
 
@@ -22,31 +22,34 @@ final class EarlierInstances {
     private final List<Timeline> timelines = new ArrayList<>();
     private boolean wasKilledAtLimit;
 
-    /** @param ends those of the container's pod */
-    EarlierInstances(String container, List<Termination> ends, Instant now) {
+    /** Takes the container's measurements from the terminations of its pod. */
+    EarlierInstances(String container, List<Termination> terminations, Instant now) {
         this.now = now;
-        for (Termination end : ends) {
-            end.history().stream()
+        for (Termination termination : terminations) {
+            termination.history().stream()
                     .filter(each -> each.container().equals(container))
                     .forEach(timelines::add);
-            wasKilledAtLimit |= end.isCountedKill()
-                    && end.containerName().equals(container)
-                    && Objects.requireNonNull(end.oom()).cause().isLimitInSpec()
-                    && end.time().isAfter(now.minusSeconds(Series.SECONDS));
+            wasKilledAtLimit |= termination.isCountedKill()
+                    && termination.containerName().equals(container)
+                    && Objects.requireNonNull(termination.oom()).cause().isLimitInSpec()
+                    && termination.time().isAfter(now.minusSeconds(Series.SECONDS));
         }
     }
 
-    /** In bytes; 0 if there is none. */
+    /** Returns the highest working set in bytes; 0 if there is none. */
     long highestWorkingSet() {
         return points(Timeline::workingSetBytes).mapToLong(Point::value).max().orElse(0);
     }
 
-    /** A record has no share without page cache. So only an OOM kill shows one, and the result is 0 otherwise. */
+    /**
+     * Returns the highest share of the memory limit without page cache: 1 after an OOM kill at a limit, and otherwise
+     * 0. The record of a termination does not have this share.
+     */
     double highestShare() {
         return wasKilledAtLimit ? 1 : 0;
     }
 
-    /** @param spans the running instance's shares of throttled periods, the oldest first. This fills those that are null */
+    /** Fills the nulls in the running instance's shares of throttled periods, which are ordered oldest first. */
     void addThrottling(List<@Nullable Double> spans) {
         points(Timeline::throttledPercent).forEach(point -> {
             int index = spans.size() - 1 - (int) (point.secondsAgo / CpuHistory.SPAN_SECONDS);
@@ -56,9 +59,9 @@ final class EarlierInstances {
         });
     }
 
-    private Stream<Point> points(Function<Timeline, Series> which) {
+    private Stream<Point> points(Function<Timeline, Series> seriesOf) {
         return timelines.stream()
-                .flatMap(each -> points(which.apply(each), Duration.between(each.end(), now)))
+                .flatMap(each -> points(seriesOf.apply(each), Duration.between(each.end(), now)))
                 .filter(point -> point.secondsAgo >= 0 && point.secondsAgo <= Series.SECONDS);
     }
 

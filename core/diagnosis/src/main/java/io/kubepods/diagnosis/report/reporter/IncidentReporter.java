@@ -23,26 +23,26 @@ import java.util.function.BiFunction;
 public final class IncidentReporter {
     private IncidentReporter() {}
 
-    /** @param withValues adds the recommended values to a fix */
+    /** Returns the report of the recorded terminations. {@code withValues} adds the recommended values to a fix. */
     public static TerminationReport terminations(
             TerminationLog log, BiFunction<Problem, Termination, Problem> withValues) {
         return new TerminationReport(
                 log.detailed().stream()
-                        .map(end -> entry(end, withValues.apply(TerminationProblems.problem(end), end)))
+                        .map(termination -> entry(termination, withValues.apply(TerminationProblems.problem(termination), termination)))
                         .toList(),
                 log.gaps().all());
     }
 
-    public static List<TerminationReport.Entry> entries(List<Termination> ends) {
-        return ends.stream().map(end -> entry(end, TerminationProblems.problem(end))).toList();
+    public static List<TerminationReport.Entry> entries(List<Termination> terminations) {
+        return terminations.stream().map(termination -> entry(termination, TerminationProblems.problem(termination))).toList();
     }
 
-    /** Describes an end in one line. */
-    public static String line(Termination end) {
-        return ProblemLine.of(path(end.namespace(), end.pod()), TerminationProblems.problem(end));
+    /** Describes a termination in one line. */
+    public static String line(Termination termination) {
+        return ProblemLine.of(path(termination.namespace(), termination.pod()), TerminationProblems.problem(termination));
     }
 
-    /** Always starts with "OOM kill in", so that people can search logs for it. */
+    /** Describes an OOM kill in one line. It always starts with "OOM kill in", so that people can search logs. */
     public static String killLine(Termination kill) {
         Problem ofKernel = TerminationProblems.problem(Termination.of(requireNonNull(kill.oom())));
         return subject(kill) + ": "
@@ -61,43 +61,43 @@ public final class IncidentReporter {
         return namespace.isEmpty() ? pod : namespace + "/" + pod;
     }
 
-    private static TerminationReport.Entry entry(Termination end, Problem problem) {
-        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
+    private static TerminationReport.Entry entry(Termination termination, Problem problem) {
+        OomIncident oom = termination.cause() == TerminationCause.OOM ? termination.oom() : null;
 
         return new TerminationReport.Entry(
-                end.time(),
-                Known.text(end.namespace()),
-                Known.text(end.pod()),
-                Known.text(end.podUid()),
-                Code.of(end.cause()),
+                termination.time(),
+                Known.text(termination.namespace()),
+                Known.text(termination.pod()),
+                Known.text(termination.podUid()),
+                Code.of(termination.cause()),
                 oom == null ? null : Code.of(oom.cause()),
-                end.containers(),
-                end.disruption(),
-                end.shortage(),
-                ProblemLine.withoutSuspicion(path(end.namespace(), end.pod()), problem),
+                termination.containers(),
+                termination.disruption(),
+                termination.shortage(),
+                ProblemLine.withoutSuspicion(path(termination.namespace(), termination.pod()), problem),
                 ProblemLine.suspicion(problem),
                 List.of(problem));
     }
 
     public static IncidentReport ooms(TerminationLog log, BiFunction<Problem, Termination, Problem> withValues) {
         return new IncidentReport(
-                log.kills().stream().map(end -> incident(end, withValues)).toList(),
+                log.kills().stream().map(termination -> incident(termination, withValues)).toList(),
                 log.gapsOfKills().all());
     }
 
     private static IncidentReport.Incident incident(
-            Termination end, BiFunction<Problem, Termination, Problem> withValues) {
-        OomIncident oom = requireNonNull(end.oom());
+            Termination termination, BiFunction<Problem, Termination, Problem> withValues) {
+        OomIncident oom = requireNonNull(termination.oom());
         OomKill kill = oom.victim();
         OomMemory memory = kill == null ? null : kill.memory();
 
-        Problem problem = withValues.apply(TerminationProblems.problem(end), end);
+        Problem problem = withValues.apply(TerminationProblems.problem(termination), termination);
         return new IncidentReport.Incident(
-                end.time(),
+                termination.time(),
                 Known.text(oom.namespace()),
                 Known.text(oom.pod()),
                 Known.text(oom.podUid()),
-                Known.text(end.container()),
+                Known.text(termination.container()),
                 Known.text(oom.containerId()),
                 Code.of(oom.cause()),
                 Known.amount(oom.kills()),
@@ -105,7 +105,7 @@ public final class IncidentReporter {
                 Known.amount(oom.unattributedBytes()),
                 kill == null ? null : victim(kill),
                 memory == null ? null : memory(memory),
-                subject(end) + ": " + ProblemLine.of(problem),
+                subject(termination) + ": " + ProblemLine.of(problem),
                 List.of(problem));
     }
 

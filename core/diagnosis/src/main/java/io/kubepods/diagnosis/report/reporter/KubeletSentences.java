@@ -22,7 +22,7 @@ final class KubeletSentences {
             case GUARANTEED ->
                 (why.isPodLevel() ? "spec.resources" : "every container")
                         + " has CPU and memory limits, and requests that equal them";
-            case BURSTABLE -> gap(Objects.requireNonNull(why.gap()), why.isPodLevel());
+            case BURSTABLE -> whyNotGuaranteed(Objects.requireNonNull(why.gap()), why.isPodLevel());
         };
         boolean mayMislead = why.isPodLevel() && why.qos() != QosClass.GUARANTEED;
         return why.qos().apiName() + ", because " + reason
@@ -63,7 +63,7 @@ final class KubeletSentences {
         return field + " " + format.apply(asked.amount()) + owner;
     }
 
-    private static String gap(QosReason.Gap gap, boolean isPodLevel) {
+    private static String whyNotGuaranteed(QosReason.Gap gap, boolean isPodLevel) {
         ResourceAmounts requests = gap.resources().requests();
         ResourceAmounts limits = gap.resources().limits();
         String what = switch (gap.kind()) {

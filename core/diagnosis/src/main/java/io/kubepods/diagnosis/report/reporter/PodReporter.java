@@ -50,73 +50,73 @@ public final class PodReporter {
             "The list of pods does not have this pod. If the pod is new, try again in a few seconds.";
 
     private static final int MAX_OOMS = 3;
-    /** An older gap matters only for a pod that it names, and that has ended. */
+    /** How long dropped records matter. An older gap matters only for a terminated pod that it names. */
     private static final Duration GAP_MATTERS = Duration.ofHours(1);
 
     private PodReporter() {}
 
-    /** @param only the name of the container to report; null for all */
+    /** Starts the report of a pod that has a cgroup. {@code onlyContainer} is null for all containers. */
     public static PodReport.Builder report(
-            NodeDiagnosis node, PodState pod, @Nullable String only, Terminations terminations) {
+            NodeDiagnosis node, PodState pod, @Nullable String onlyContainer, Terminations terminations) {
         NodeModel model = node.model();
-        Diagnosis diagnosis = about(only, node.of(pod));
+        Diagnosis diagnosis = about(onlyContainer, node.of(pod));
 
-        Predicate<String> isAsked = name -> only == null || name.equals(only);
+        Predicate<String> isAsked = name -> onlyContainer == null || name.equals(onlyContainer);
         List<Termination> ooms = terminations.log().kills().stream()
-                .filter(end -> end.podUid().equals(pod.uid()) && isAsked.test(end.container()))
+                .filter(termination -> termination.podUid().equals(pod.uid()) && isAsked.test(termination.container()))
                 .toList();
         List<ContainerState> all = model.shownContainersOf(pod);
         List<ContainerState> asked =
                 all.stream().filter(each -> isAsked.test(each.name())).toList();
-        List<Termination> ends = terminations.log().detailed().stream()
-                .filter(end -> end.belongsTo(pod.uid(), pod.namespace(), pod.name()))
-                .filter(end -> only == null || end.concerns(only))
+        List<Termination> podTerminations = terminations.log().detailed().stream()
+                .filter(termination -> termination.belongsTo(pod.uid(), pod.namespace(), pod.name()))
+                .filter(termination -> onlyContainer == null || termination.concerns(onlyContainer))
                 .toList();
         Instant dropped = Optional.ofNullable(droppedUntil(pod.namespace(), pod.name(), terminations))
                 .filter(terminations.now().minus(GAP_MATTERS)::isBefore)
                 .orElse(null);
-        Cgroup whole = only == null ? pod.cgroup() : null;
+        Cgroup podCgroup = onlyContainer == null ? pod.cgroup() : null;
         boolean isBypassed = pod.containers().stream()
                 .anyMatch(each -> each.cgroup().isOutsidePod() && !each.cgroup().isEmpty());
         String specUnknown =
                 pod.fromApi() == null ? Objects.requireNonNullElse(Known.text(model.podsProblem()), NOT_LISTED) : null;
         List<PodReport.Oom> lastOoms = ooms.stream()
                 .limit(MAX_OOMS)
-                .map(end -> new PodReport.Oom(
-                        end.time(), Code.of(Objects.requireNonNull(end.oom()).cause()), IncidentReporter.killLine(end)))
+                .map(termination -> new PodReport.Oom(
+                        termination.time(), Code.of(Objects.requireNonNull(termination.oom()).cause()), IncidentReporter.killLine(termination)))
                 .toList();
-        List<Timeline> history = Stream.concat(asked.stream().map(terminations::timeline), history(ends, only))
+        List<Timeline> history = Stream.concat(asked.stream().map(terminations::timeline), history(podTerminations, onlyContainer))
                 .toList();
         return PodReport.builder(pod.namespace(), pod.name(), pod.uid(), terminations.now())
-                .onlyContainer(only)
+                .onlyContainer(onlyContainer)
                 .verdict(diagnosis.problems(), diagnosis.notes(), notChecked(diagnosis, dropped))
                 .spec(Code.of(pod.spec().resize()), qos(pod), pod.spec().refused(), specUnknown)
                 .rank(
                         Known.positive(pod.evictionRank()),
-                        ranks(pod.evictionRank(), model.pods().stream().map(PodState::evictionRank)))
+                        rankedCount(pod.evictionRank(), model.pods().stream().map(PodState::evictionRank)))
                 .ooms(lastOoms)
                 .kernel(
                         files(pod.audit(), isBypassed),
                         asked.stream().map(each -> container(each, model)).toList())
                 .restarts(List.copyOf(restarts(pod, all, isAsked)))
-                .unattributed(whole == null ? null : Known.amount(UnattributedMemory.of(whole)))
+                .unattributed(podCgroup == null ? null : Known.amount(UnattributedMemory.of(podCgroup)))
                 .recommended(
                         AdviceReporter.recommended(node.advisor().ofContainers(pod), pod.spec(), diagnosis).stream()
                                 .filter(each -> isAsked.test(each.container()))
                                 .toList())
-                .past(IncidentReporter.entries(ends), history, dropped);
+                .past(IncidentReporter.entries(podTerminations), history, dropped);
     }
 
-    /** @param ends of a pod without a cgroup, the newest first; at least one */
+    /** Starts the report of a pod without a cgroup, from at least one termination, the newest first. */
     public static PodReport.Builder ended(
-            NodeDiagnosis node, List<Termination> ends, @Nullable String only, Terminations terminations) {
-        Termination last = ends.getFirst();
-        Diagnosis diagnosis = about(only, node.ofEnded(last.podUid(), last.namespace(), last.pod()));
+            NodeDiagnosis node, List<Termination> podTerminations, @Nullable String onlyContainer, Terminations terminations) {
+        Termination last = podTerminations.getFirst();
+        Diagnosis diagnosis = about(onlyContainer, node.ofEnded(last.podUid(), last.namespace(), last.pod()));
         Instant dropped = droppedUntil(last.namespace(), last.pod(), terminations);
         return PodReport.builder(last.namespace(), last.pod(), last.podUid(), terminations.now())
-                .onlyContainer(only)
+                .onlyContainer(onlyContainer)
                 .verdict(diagnosis.problems(), diagnosis.notes(), notChecked(diagnosis, dropped))
-                .past(IncidentReporter.entries(ends), history(ends, only).toList(), dropped);
+                .past(IncidentReporter.entries(podTerminations), history(podTerminations, onlyContainer).toList(), dropped);
     }
 
     private static Diagnosis about(@Nullable String container, Diagnosis diagnosis) {
@@ -130,27 +130,30 @@ public final class PodReporter {
         return Stream.concat(diagnosis.notChecked().stream(), dropped).toList();
     }
 
-    /** Returns the time up to which records were dropped that may be newer than all that are left of this pod; null if there are none. */
+    /**
+     * Returns the time up to which terminations of this pod may have been dropped; null if there is no such gap after
+     * the pod's newest remaining record.
+     */
     public static @Nullable Instant droppedUntil(String namespace, String pod, Terminations terminations) {
         Instant lastKept = terminations.log().all().stream()
-                .filter(end -> end.namespace().equals(namespace) && end.pod().equals(pod))
+                .filter(termination -> termination.namespace().equals(namespace) && termination.pod().equals(pod))
                 .map(Termination::time)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MIN);
-        Instant lately = terminations.now().minus(GAP_MATTERS);
+        Instant recentFrom = terminations.now().minus(GAP_MATTERS);
         return Stream.concat(terminations.log().gapsOfKills().all().stream(), terminations.log().gaps().all().stream())
                 .filter(gap -> gap.mayInclude(namespace, pod)
-                        && (gap.pod() != null || gap.until().isAfter(lately)))
+                        && (gap.pod() != null || gap.until().isAfter(recentFrom)))
                 .map(Gap::until)
                 .filter(lastKept::isBefore)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
     }
 
-    private static Stream<Timeline> history(List<Termination> ends, @Nullable String only) {
-        return ends.stream()
-                .flatMap(end -> end.history().stream())
-                .filter(each -> only == null || each.container().equals(only));
+    private static Stream<Timeline> history(List<Termination> podTerminations, @Nullable String onlyContainer) {
+        return podTerminations.stream()
+                .flatMap(termination -> termination.history().stream())
+                .filter(each -> onlyContainer == null || each.container().equals(onlyContainer));
     }
 
     private static PodReport.Qos qos(PodState pod) {
@@ -163,22 +166,23 @@ public final class PodReporter {
                 Known.text(pod.qosOfDirectory()));
     }
 
-    private static @Nullable Long ranks(int own, Stream<Integer> all) {
+    /** Returns how many of the ranks are known; null if the own rank is not. */
+    private static @Nullable Long rankedCount(int own, Stream<Integer> all) {
         return own > 0 ? all.filter(rank -> rank > 0).count() : null;
     }
 
     private static PodReport.Container container(ContainerState container, NodeModel model) {
-        long memory = model.node().memory().total();
+        long nodeBytes = model.node().memory().total();
         PodSpec spec = container.pod().spec();
-        boolean hasScore = spec.isKnown() && container.isNamed() && memory > 0;
+        boolean hasScore = spec.isKnown() && container.isNamed() && nodeBytes > 0;
         return new PodReport.Container(
                 container.name(),
-                files(container.audit(), false),
+                files(container.audit(), /* isBypassed= */ false),
                 hasScore
-                        ? KubeletSentences.of(OomScoreAdj.reason(spec, spec.container(container.name()), memory))
+                        ? KubeletSentences.of(OomScoreAdj.reason(spec, spec.container(container.name()), nodeBytes))
                         : null,
                 Known.positive(container.oomRank()),
-                ranks(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
+                rankedCount(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
                 Stream.of(Finding.values())
                         .filter(container.audit()::has)
                         .map(finding -> new PodReport.Found(Code.of(finding), new AuditFinding(finding).sentence()))
@@ -189,17 +193,18 @@ public final class PodReporter {
                 longestByMinute(container.cpu().contentionDelay().delay(), null));
     }
 
+    /** Returns the longer of both delays for each minute, in seconds, newest first; empty if there was no delay. */
     private static List<Double> longestByMinute(@Nullable Delay one, @Nullable Delay other) {
         List<Double> longest = IntStream.range(0, Delay.MINUTES)
-                .mapToObj(age -> Delay.roundUp(Math.max(seconds(one, age), seconds(other, age))))
+                .mapToObj(minutesAgo -> Delay.roundUp(Math.max(seconds(one, minutesAgo), seconds(other, minutesAgo))))
                 .toList();
         return Collections.max(longest) > 0 ? longest : List.of();
     }
 
-    private static double seconds(@Nullable Delay delay, int age) {
-        return delay == null || age >= delay.minutes().size()
+    private static double seconds(@Nullable Delay delay, int minutesAgo) {
+        return delay == null || minutesAgo >= delay.minutes().size()
                 ? 0
-                : delay.minutes().get(age);
+                : delay.minutes().get(minutesAgo);
     }
 
     /** The files that exist or should have a known value. */
@@ -237,7 +242,7 @@ public final class PodReporter {
             int count = pod.restarts(name);
             boolean isDown = !running.contains(name) && spec.isMain(name);
             if (inSandbox.contains(name)) {
-                restarts.add(new PodReport.Restarts(name, count, true));
+                restarts.add(new PodReport.Restarts(name, count, /* running= */ true));
             } else if (count > 0 || isDown) {
                 restarts.add(new PodReport.Restarts(name, count, isDown ? false : null));
             }
