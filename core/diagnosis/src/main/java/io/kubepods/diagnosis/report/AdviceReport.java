@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Recommended requests and limits of all containers.
  *
+ * @param surplusCores the CPU that lower requests would free; {@code surplusBytes} is the memory
  * @param unobserved the number of containers without a recommendation
  * @param containers first those that need more than they have, then those whose lower requests would free the most
  */
@@ -24,7 +25,7 @@ public record AdviceReport(
     /** The share of the node's allocatable amount that its pods request. */
     public record Share(double now, double recommended) {}
 
-    /** @param savings what lower requests would free, CPU and memory together, in cores */
+    /** The advice for one container. {@code savings} is the CPU and memory that lower requests free, in cores. */
     public record Container(
             String namespace,
             String pod,
@@ -35,7 +36,7 @@ public record AdviceReport(
             List<Setting> podSettings,
             List<String> notes)
             implements PodName {
-        /** Those of the pod come last. */
+        /** Returns the container's settings, followed by the pod's. */
         public Stream<Setting> allSettings() {
             return Stream.concat(settings.stream(), podSettings.stream());
         }
@@ -44,7 +45,7 @@ public record AdviceReport(
     /**
      * A {@link ResourceSetting} with its amounts as Kubernetes quantities, such as {@code 450m}.
      *
-     * @param need null if it is withheld
+     * @param need the amount that the container needs; null if the agent gives no advice
      */
     public record Setting(
             String setting,
@@ -58,7 +59,7 @@ public record AdviceReport(
             return change != null && change.is(direction);
         }
 
-        /** True for the estimate of a problem's fix. The agent has measured no need yet. */
+        /** Returns true if the value is the estimate of a problem's fix, because the agent has measured no need yet. */
         public boolean comesFromFix() {
             return need == null && isBecauseOf(Basis.Kind.RAISED_WITH_PROBLEM);
         }

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
  * An open alert, or the reason why a warning has none.
  *
  * @param alert the label {@code alert} of {@code kubepods_alert}; null for a problem that never alerts
- * @param name that of the rule, such as KubepodsOom
+ * @param name the name of the alerting rule, such as KubepodsOom
  * @param state {@link #OPEN}, {@link #PENDING} or {@link #NONE}
- * @param pod null for the node. The namespace is then that of the culprit, if it has one
+ * @param pod null for an alert of the node. The namespace is then that of the workload that causes it, if any
  * @param limit as in the alert's labels, like {@code setting} and {@code culprit}
  * @param recommended today's value for the setting
- * @param last when the harm last happened
+ * @param last when the problem or termination last happened
  */
 public record AlertReport(
         @Nullable String alert,
@@ -31,7 +31,7 @@ public record AlertReport(
         implements PodName {
     public static final String OPEN = "open";
 
-    /** It opens if the problem goes on. */
+    /** The state of an alert that opens if its problem continues. */
     public static final String PENDING = "pending";
 
     public static final String NONE = "none";

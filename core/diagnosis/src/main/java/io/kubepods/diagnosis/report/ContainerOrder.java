@@ -28,7 +28,7 @@ public enum ContainerOrder {
         return rows.stream().sorted(withNames()).toList();
     }
 
-    /** Names decide between equal values. */
+    /** Returns the comparator of this order. Namespace, pod and container decide between equal values. */
     public Comparator<ContainerReport> withNames() {
         return comparator()
                 .thenComparing(ContainerReport::namespace)
@@ -38,26 +38,26 @@ public enum ContainerOrder {
 
     private Comparator<ContainerReport> comparator() {
         return switch (this) {
-            case TROUBLE -> highest(ContainerReport::trouble).thenComparing(highest(ContainerReport::ooms));
-            case NAME -> lowest(ContainerReport::podPath);
-            case CPU -> highest(row -> row.cpu().cores());
-            case DELAY -> highest(row -> row.cpu().longestDelay());
-            case THROTTLED -> highest(ContainerReport::throttled);
-            case WORST -> highest(ContainerReport::throttledWorst);
-            case MEMORY -> highest(ContainerReport::memoryRatio);
-            case USAGE -> highest(row -> row.memory().workingSetBytes());
-            case OOMS -> highest(ContainerReport::ooms);
-            case OOM_RANK -> lowest(ContainerReport::oomRank);
-            case EVICTION -> lowest(ContainerReport::evictionRank);
+            case TROUBLE -> highestFirst(ContainerReport::trouble).thenComparing(highestFirst(ContainerReport::ooms));
+            case NAME -> lowestFirst(ContainerReport::podPath);
+            case CPU -> highestFirst(row -> row.cpu().cores());
+            case DELAY -> highestFirst(row -> row.cpu().longestDelay());
+            case THROTTLED -> highestFirst(ContainerReport::throttled);
+            case WORST -> highestFirst(ContainerReport::throttledWorst);
+            case MEMORY -> highestFirst(ContainerReport::memoryRatio);
+            case USAGE -> highestFirst(row -> row.memory().workingSetBytes());
+            case OOMS -> highestFirst(ContainerReport::ooms);
+            case OOM_RANK -> lowestFirst(ContainerReport::oomRank);
+            case EVICTION -> lowestFirst(ContainerReport::evictionRank);
         };
     }
 
-    private static <T extends Comparable<T>> Comparator<ContainerReport> highest(
+    private static <T extends Comparable<T>> Comparator<ContainerReport> highestFirst(
             Function<ContainerReport, @Nullable T> key) {
         return Comparator.comparing(key, Comparator.nullsLast(Comparator.<T>reverseOrder()));
     }
 
-    private static <T extends Comparable<T>> Comparator<ContainerReport> lowest(
+    private static <T extends Comparable<T>> Comparator<ContainerReport> lowestFirst(
             Function<ContainerReport, @Nullable T> key) {
         return Comparator.comparing(key, Comparator.nullsLast(Comparator.<T>naturalOrder()));
     }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param reasons the titles of its problems
  * @param problems its own and its pod's, the worst first
  * @param ooms OOM events since the agent first saw the container's name
+ * @param drift the kernel's files that differ from the spec; {@code podDrift} has those of the pod
+ * @param oomRank its place in the order of OOM kills, 1 for the first; {@code evictionRank} is the pod's for evictions
  */
 public record ContainerReport(
         String namespace,
@@ -43,8 +45,10 @@ public record ContainerReport(
         @Nullable Integer evictionRank)
         implements PodName {
     /**
+     * The container's CPU use, throttling and delays.
+     *
      * @param limitCores the lowest CPU limit of the container and its ancestors
-     * @param throttledRatio the share of the last minute's periods
+     * @param throttledRatio the throttled share of the last minute's periods
      * @param throttledRatioWorst the share in the worst second of that minute
      * @param throttledSpans the share for each 10 s of the last ten minutes, oldest first, by the container's or its pod's limit
      * @param contentionRatio the share of the last minute in which it waited for CPUs that others used
@@ -89,6 +93,8 @@ public record ContainerReport(
     }
 
     /**
+     * The container's memory use.
+     *
      * @param workingSetMaxBytes the highest working set of the last ten minutes, with short spikes and across restarts
      * @param cacheBytes page cache without shmem
      * @param unreclaimableMaxRatio the highest share of the limit in those ten minutes, without what the kernel can free
@@ -113,6 +119,7 @@ public record ContainerReport(
         }
     }
 
+    /** How much the limits of the container's pod throttle it, and the used shares of the pod's other limits. */
     public record PodLimits(
             @Nullable Double throttledRatio,
             @Nullable Double throttledRatioWorst,
@@ -123,7 +130,7 @@ public record ContainerReport(
 
     public record LastOom(Instant time, Code<OomCause> cause) {}
 
-    /** @param throttled true if it was throttled in most periods before */
+    /** The container's last termination. {@code throttled} is true if most periods before it were throttled. */
     public record LastTermination(
             Instant time,
             Code<TerminationCause> cause,
@@ -140,7 +147,7 @@ public record ContainerReport(
         return podPath() + "/" + container;
     }
 
-    /** The share of periods in which its own limit or its pod's held it back, whichever is larger. */
+    /** Returns the share of periods that the container's or the pod's limit throttled, whichever is larger. */
     public @Nullable Double throttled() {
         return larger(cpu.throttledRatio, podLimits.throttledRatio);
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The latest OOMs, newest first. {@link OomIncident} describes the values.
  *
- * @param dropped whose OOMs are missing, because there were too many
+ * @param dropped the namespaces or pods whose OOMs are missing, because there were too many
  */
 public record IncidentReport(List<Incident> incidents, List<Gap> dropped) {
     public record Incident(

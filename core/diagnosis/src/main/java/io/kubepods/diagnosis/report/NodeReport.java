@@ -8,15 +8,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The node and its containers.
  *
- * @param containers worst first; includes stopped ones that ended abnormally in the last ten minutes
- * @param alerts the open ones
+ * @param containers worst first; includes stopped ones that terminated abnormally in the last ten minutes
+ * @param alerts the open alerts
  */
 public record NodeReport(
         Instant time, String kernel, Memory memory, List<ContainerReport> containers, List<AlertReport> alerts) {
     /**
+     * The node's memory.
+     *
      * @param availableBytes memory.available, as the kubelet computes it for evictions
      * @param evictionThresholdBytes the kubelet evicts pods if less is available; 0 for never
-     * @param untilEvictionBytes what is left by either of the kubelet's signals
+     * @param untilEvictionBytes the memory left until either of the kubelet's signals starts an eviction
      * @param kernelAvailableBytes MemAvailable. The kubelet's value does not subtract what the kernel itself holds, such as ZFS's cache
      */
     public record Memory(

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * One pod: what holds it back, its spec compared with the kernel's files, and recommended resources.
  *
  * @param onlyContainer the one container that the report is about; null if it is about the whole pod
- * @param problems see {@link Diagnosis}
+ * @param problems the worst first. {@link Diagnosis} also describes {@code notes} and {@code notChecked}
  * @param evictionRanks the number of pods that have a rank
  * @param refused the messages of the pod's source about invalid quantities
  * @param ooms the last three, newest first
  * @param restarts the containers that were restarted or have no cgroup
  * @param terminations newest first, with those of earlier pods of the same name
- * @param history of the running containers, and then of the terminations
- * @param droppedUntil the pod's last abnormal end may be missing, because the agent dropped records up to this time
+ * @param history the recent measurements of the running containers, and then those before the terminations
+ * @param droppedUntil the pod's last abnormal termination may be missing: records up to this time were dropped
  * @param listening the pod's TCP addresses, such as *:8080; empty if they are not known
  * @param alerts the open ones, and then the reason for each warning that has none
  */
@@ -66,8 +66,8 @@ public record PodReport(
     public record Oom(Instant time, Code<OomCause> cause, String sentence) {}
 
     /**
-     * @param kernel the content of the file
-     * @param bypassed true for a file of a pod whose containers run outside its cgroup; otherwise null
+     * A kernel file compared with the spec. {@code kernel} is the file's content. {@code bypassed} is true for a file
+     * of a pod whose containers run outside its cgroup, and otherwise null.
      */
     public record FileCheck(
             Code<EnforcedFile> file,
@@ -78,8 +78,8 @@ public record PodReport(
             @Nullable Boolean bypassed) {}
 
     /**
-     * @param oomRanks the number of containers that have a rank
-     * @param throttleDelays in seconds, as in {@link Delay#minutes}, like {@code contentionDelays}
+     * One container. {@code oomRanks} is the number of containers that have a rank. The delays are the longest of each
+     * minute in seconds, as in {@link Delay#minutes}.
      */
     public record Container(
             String container,
@@ -93,11 +93,16 @@ public record PodReport(
 
     public record Found(Code<Finding> finding, String sentence) {}
 
-    /** @param running false if the container should run and does not; true if it runs in a sandbox, without a cgroup of its own; otherwise null */
+    /**
+     * A container's restarts. {@code running} is false if the container should run and does not, true if it runs in a
+     * sandbox without a cgroup of its own, and otherwise null.
+     */
     public record Restarts(
             String container, int restarts, @Nullable Boolean running) {}
 
     /**
+     * The recommended requests and limits of one container.
+     *
      * @param observedMinutes null if the values are from an OOM kill or from a fix, before the container could be observed
      * @param podSettings the pod's own resources that must rise with them
      */

@@ -14,14 +14,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest abnormal ends, newest first. {@link Termination} describes the values.
+ * The latest abnormal terminations, newest first. {@link Termination} describes the values.
  *
- * @param dropped whose ends are missing, because there were too many
+ * @param dropped the namespaces or pods whose terminations are missing, because there were too many
  */
 public record TerminationReport(List<Entry> terminations, List<Gap> dropped) {
     /**
-     * @param sentence the problem in one line, without a suspicion
-     * @param problems one, with those from just before the end in it
+     * One termination. {@code sentence} has its problem in one line, without the suspicion. {@code problems} has
+     * exactly that problem, which includes the problems from just before the termination.
      */
     public record Entry(
             Instant time,
