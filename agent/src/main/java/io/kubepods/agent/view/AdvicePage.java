@@ -4,11 +4,7 @@ import io.kubepods.agent.server.http.Response;
 import io.kubepods.diagnosis.report.AdviceReport;
 import java.time.Instant;
 
-/**
- * The page "Recommended resources".
- *
- * @param namespace that of the advice; "" for all
- */
+/** The page "Recommended resources" for one namespace, or for all if {@code namespace} is "". */
 record AdvicePage(AdviceReport advice, String namespace, Instant time) {
     String title() {
         return "Recommended resources" + (namespace.isEmpty() ? "" : " in " + namespace);

@@ -10,10 +10,10 @@ import java.util.Objects;
 
 /** A row of the page "Recommended resources". A note about the container has only the last column. */
 record AdviceRow(String field, String current, String recommended, String why) {
-    /** Gives a reason only once if a request and its limit share it. */
+    /** Returns the rows for one kind of change. A reason that equals the previous row's is not repeated. */
     static List<AdviceRow> of(Container container, Code<Change> change) {
         List<AdviceRow> rows = new ArrayList<>();
-        String before = "";
+        String previousWhy = "";
         for (Setting setting : AdviceText.listed(container, change)) {
             String why = setting.is(Change.LOWER) && setting.need() != null
                     ? setting.need() + " would have been enough so far"
@@ -22,8 +22,8 @@ record AdviceRow(String field, String current, String recommended, String why) {
                     setting.setting(),
                     Objects.toString(setting.now(), "none"),
                     AdviceText.isKept(setting) ? "no change" : Objects.toString(setting.recommended(), "none"),
-                    why.equals(before) ? "the same reason" : why));
-            before = why;
+                    why.equals(previousWhy) ? "the same reason" : why));
+            previousWhy = why;
         }
         AdviceText.notes(container, change).forEach(note -> rows.add(new AdviceRow("", "", "", note)));
         return rows;

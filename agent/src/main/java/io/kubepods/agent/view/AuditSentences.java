@@ -4,7 +4,7 @@ import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.diagnosis.report.PodReport;
 
-/** Describes the comparison of a file with the spec. */
+/** Says in words how a kernel file compares with the pod's spec. */
 final class AuditSentences {
     private AuditSentences() {}
 

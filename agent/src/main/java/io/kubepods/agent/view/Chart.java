@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  * The shapes of a chart of memory or CPU, in the coordinates of {@code Chart.jte}.
  *
  * @param line the values, as an SVG path like {@code area} and {@code throttled}
- * @param levels request and limit
+ * @param levels the lines of request and limit
+ * @param marks the terminations
+ * @param times the labels of the horizontal axis; {@code amounts} are those of the vertical axis
  */
 record Chart(
         String title,
@@ -52,29 +54,33 @@ record Chart(
 
     record Label(long position, String text) {}
 
-    /** The charts of a container name, with all its instances of that time. */
+    /** The charts of all instances of a container up to {@code end}. They are current unless it terminated then. */
     record Pair(String container, Instant end, boolean isCurrent, List<Chart> charts) {}
 
-    /** For each container its latest minutes. Its last termination gets charts of its own if these would show too little of it. */
+    /**
+     * Returns the charts of each container's latest minutes, worst problems first. Its last termination gets charts of
+     * its own if the latest minutes would show too little of it.
+     */
     static List<Pair> of(PodReport pod) {
         Map<String, List<Timeline>> byName = pod.history().stream()
                 .filter(each -> each.workingSetBytes().size() > 1)
                 .collect(Collectors.groupingBy(Timeline::container, TreeMap::new, Collectors.toList()));
         List<Pair> pairs = new ArrayList<>();
         byName.forEach((name, timelines) -> {
-            List<TerminationReport.Entry> ends = pod.terminations().stream()
-                    .filter(end -> end.containers().stream()
+            List<TerminationReport.Entry> terminations = pod.terminations().stream()
+                    .filter(termination -> termination.containers().stream()
                             .anyMatch(each -> each.container().equals(name)))
                     .toList();
-            if (timelines.size() > 1
+            boolean hasOldTermination = timelines.size() > 1
                     && timelines
                             .get(1)
                             .end()
                             .plusSeconds(Series.SECONDS / 2)
-                            .isBefore(timelines.get(0).end())) {
-                pairs.add(new Plot(timelines.subList(1, timelines.size()), ends).pair());
+                            .isBefore(timelines.get(0).end());
+            if (hasOldTermination) {
+                pairs.add(new Plot(timelines.subList(1, timelines.size()), terminations).pair());
             }
-            pairs.add(new Plot(timelines, ends).pair());
+            pairs.add(new Plot(timelines, terminations).pair());
         });
         pairs.sort(Comparator.<Pair>comparingInt(pair -> -severity(pod, pair.container))
                 .thenComparing(pair -> pair.charts.getFirst().marks.isEmpty()));
@@ -89,7 +95,7 @@ record Chart(
                 .orElse(0);
     }
 
-    /** Moves the text of a request aside if it is close to that of the limit. */
+    /** Returns how far to move the text of a request aside; 0 unless it is close to the text of the limit. */
     int indent(Label level) {
         Label first = levels.getFirst();
         return !level.equals(first) && Math.abs(level.position - first.position) < 2 * TOP ? 90 : 0;
@@ -99,51 +105,51 @@ record Chart(
     private static final class Plot {
         private final Timeline newest;
         private final List<Timeline> runs;
-        private final List<TerminationReport.Entry> ends;
-        private final int seconds;
-        private long highest;
+        private final List<TerminationReport.Entry> terminations;
+        private final int widthSeconds;
+        private long topValue;
 
-        /** @param timelines newest first. An instance that has survived OOM kills has several. */
-        Plot(List<Timeline> timelines, List<TerminationReport.Entry> ends) {
+        /** Plots the timelines, which are ordered newest first. An instance that has survived OOM kills has several. */
+        Plot(List<Timeline> timelines, List<TerminationReport.Entry> terminations) {
             Set<String> ids = new HashSet<>();
-            this.ends = ends;
+            this.terminations = terminations;
             newest = timelines.getFirst();
             runs = timelines.stream()
-                    .filter(run -> age(run.end()) < Series.SECONDS && ids.add(run.containerId()))
+                    .filter(run -> secondsBeforeEnd(run.end()) < Series.SECONDS && ids.add(run.containerId()))
                     .toList();
-            long oldest = runs.stream()
-                    .mapToLong(run -> age(run.end()) + run.workingSetBytes().secondsAgo()[0])
+            long oldestSeconds = runs.stream()
+                    .mapToLong(run -> secondsBeforeEnd(run.end()) + run.workingSetBytes().secondsAgo()[0])
                     .max()
                     .orElse(0);
-            seconds = IntStream.of(60, 120, 240)
-                    .filter(length -> length >= oldest)
+            widthSeconds = IntStream.of(60, 120, 240)
+                    .filter(length -> length >= oldestSeconds)
                     .findFirst()
                     .orElse(Series.SECONDS);
         }
 
-        private Plot(Timeline run, int seconds) {
+        private Plot(Timeline run, int widthSeconds) {
             newest = run;
             runs = List.of(run);
-            ends = List.of();
-            this.seconds = seconds;
+            terminations = List.of();
+            this.widthSeconds = widthSeconds;
         }
 
         Pair pair() {
             Chart memory = chart(
                     "Working set",
                     Timeline::workingSetBytes,
-                    false,
+                    /* isCpu= */ false,
                     newest.requestBytes(),
                     newest.limitBytes(),
                     QuantityText::measured);
             Chart cpu = chart(
                     "CPU",
                     Timeline::millicores,
-                    true,
+                    /* isCpu= */ true,
                     newest.requestMillicores(),
                     newest.limitMillicores(),
                     QuantityText::milliCpu);
-            boolean isCurrent = ends.stream().noneMatch(end -> end.time().equals(newest.end()));
+            boolean isCurrent = terminations.stream().noneMatch(termination -> termination.time().equals(newest.end()));
             List<Chart> charts = new ArrayList<>(List.of(memory, cpu));
             Series floor = newest.floorBytes();
             if (floor != null) {
@@ -151,7 +157,7 @@ record Chart(
                         .chart(
                                 "Memory that cannot be reclaimed",
                                 _ -> floor,
-                                false,
+                                /* isCpu= */ false,
                                 newest.requestBytes(),
                                 newest.limitBytes(),
                                 QuantityText::measured));
@@ -161,17 +167,17 @@ record Chart(
 
         private Chart chart(
                 String title,
-                Function<Timeline, Series> which,
+                Function<Timeline, Series> seriesOf,
                 boolean isCpu,
                 @Nullable Long request,
                 @Nullable Long limit,
-                LongFunction<String> unit) {
-            highest = 100;
-            String throttled = isCpu ? path(Timeline::throttledPercent, true, true) : "";
-            highest = LongStream.concat(
+                LongFunction<String> format) {
+            topValue = 100; // throttling is in percent
+            String throttled = isCpu ? path(Timeline::throttledPercent, /* isAverage= */ true, /* isFilled= */ true) : "";
+            topValue = LongStream.concat(
                             runs.stream()
                                     .flatMapToLong(run ->
-                                            LongStream.of(which.apply(run).values())),
+                                            LongStream.of(seriesOf.apply(run).values())),
                             Stream.of(request, limit, 2L)
                                     .filter(Objects::nonNull)
                                     .mapToLong(Long::longValue))
@@ -180,22 +186,22 @@ record Chart(
             List<Label> levels = new ArrayList<>();
             if (limit != null) {
                 levels.add(new Label(
-                        y(limit), (limit.equals(request) ? "limit and request " : "limit ") + unit.apply(limit)));
+                        y(limit), (limit.equals(request) ? "limit and request " : "limit ") + format.apply(limit)));
             }
             if (request != null && !request.equals(limit)) {
-                levels.add(new Label(y(request), "request " + unit.apply(request)));
+                levels.add(new Label(y(request), "request " + format.apply(request)));
             }
-            List<Label> amounts = LongStream.of(0, highest / 2, highest)
-                    .mapToObj(value -> new Label(y(value), unit.apply(value)))
+            List<Label> amounts = LongStream.of(0, topValue / 2, topValue)
+                    .mapToObj(value -> new Label(y(value), format.apply(value)))
                     .toList();
-            List<Label> times = IntStream.of(seconds, seconds / 2, 0)
-                    .mapToObj(age -> new Label(
-                            x(age), newest.end().minusSeconds(age).toString().substring(11, 19)))
+            List<Label> times = IntStream.of(widthSeconds, widthSeconds / 2, 0)
+                    .mapToObj(secondsAgo -> new Label(
+                            x(secondsAgo), newest.end().minusSeconds(secondsAgo).toString().substring(11, 19)))
                     .toList();
             return new Chart(
                     title,
-                    path(which, isCpu, false),
-                    path(which, isCpu, true),
+                    path(seriesOf, isCpu, /* isFilled= */ false),
+                    path(seriesOf, isCpu, /* isFilled= */ true),
                     throttled,
                     levels,
                     marks(),
@@ -215,59 +221,61 @@ record Chart(
         private List<Label> marks() {
             List<Label> marks = new ArrayList<>();
             long freeUntil = RIGHT;
-            for (TerminationReport.Entry end : ends) {
-                long age = age(end.time());
-                if (age >= 0 && age <= seconds) {
-                    boolean hasRoom = x(age) <= freeUntil && x(age) >= MARK_WIDTH;
+            for (TerminationReport.Entry termination : terminations) {
+                long secondsAgo = secondsBeforeEnd(termination.time());
+                if (secondsAgo >= 0 && secondsAgo <= widthSeconds) {
+                    boolean hasRoom = x(secondsAgo) <= freeUntil && x(secondsAgo) >= MARK_WIDTH;
                     marks.add(new Label(
-                            x(age),
+                            x(secondsAgo),
                             hasRoom
-                                    ? mark(end.cause()
+                                    ? mark(termination.cause()
                                             .in(TerminationCause.class)
                                             .orElse(TerminationCause.UNKNOWN))
                                     : ""));
-                    freeUntil = hasRoom ? x(age) - MARK_WIDTH : freeUntil;
+                    if (hasRoom) {
+                        freeUntil = x(secondsAgo) - MARK_WIDTH;
+                    }
                 }
             }
             return marks;
         }
 
-        /** @param isAverage true if each value stands for the ten seconds before it, so that a missing one leaves a gap */
-        private String path(Function<Timeline, Series> which, boolean isAverage, boolean isFilled) {
+        /** Returns an SVG path. If {@code isAverage}, each value covers the ten seconds before it, so gaps show. */
+        private String path(Function<Timeline, Series> seriesOf, boolean isAverage, boolean isFilled) {
             StringBuilder path = new StringBuilder();
             String close = isFilled ? "V" + BOTTOM : "";
             for (Timeline run : runs) {
-                Series series = which.apply(run);
-                long before = age(run.end()) + run.workingSetBytes().secondsAgo()[0];
-                boolean isOpen = false;
+                Series series = seriesOf.apply(run);
+                long previousSecondsAgo = secondsBeforeEnd(run.end()) + run.workingSetBytes().secondsAgo()[0];
+                boolean hasStartedShape = false;
                 for (int i = 0; i < series.size(); i++) {
-                    long age = age(run.end()) + series.secondsAgo()[i];
-                    long from = isAverage ? Math.max(age, Math.min(before, age + SPAN_SECONDS)) : age;
+                    long secondsAgo = secondsBeforeEnd(run.end()) + series.secondsAgo()[i];
+                    long fromSecondsAgo = isAverage ? Math.max(secondsAgo, Math.min(previousSecondsAgo, secondsAgo + SPAN_SECONDS)) : secondsAgo;
                     long y = y(series.values()[i]);
-                    if (age <= seconds) {
-                        if (!isOpen || (isAverage && from < before)) {
-                            path.append(isOpen ? close : "").append("M" + x(from) + " " + (isFilled ? BOTTOM : y));
+                    if (secondsAgo <= widthSeconds) {
+                        if (!hasStartedShape || (isAverage && fromSecondsAgo < previousSecondsAgo)) {
+                            path.append(hasStartedShape ? close : "").append("M" + x(fromSecondsAgo) + " " + (isFilled ? BOTTOM : y));
                         }
-                        path.append(isAverage ? "V" + y + "H" + x(age) : "L" + x(age) + " " + y);
-                        isOpen = true;
+                        path.append(isAverage ? "V" + y + "H" + x(secondsAgo) : "L" + x(secondsAgo) + " " + y);
+                        hasStartedShape = true;
                     }
-                    before = age;
+                    previousSecondsAgo = secondsAgo;
                 }
-                path.append(isOpen ? close : "");
+                path.append(hasStartedShape ? close : "");
             }
             return path.toString();
         }
 
-        private long age(Instant time) {
+        private long secondsBeforeEnd(Instant time) {
             return Math.round(Duration.between(time, newest.end()).toMillis() / 1e3);
         }
 
-        private long x(long age) {
-            return RIGHT - (RIGHT - LEFT) * Math.min(age, seconds) / seconds;
+        private long x(long secondsAgo) {
+            return RIGHT - (RIGHT - LEFT) * Math.min(secondsAgo, widthSeconds) / widthSeconds;
         }
 
         private long y(long value) {
-            return BOTTOM - Math.round((BOTTOM - TOP) * ((double) value / highest));
+            return BOTTOM - Math.round((BOTTOM - TOP) * ((double) value / topValue));
         }
     }
 }

@@ -9,13 +9,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The longest delay in each of the last minutes, as bars in the coordinates of {@link Chart}. */
+/** The longest delay of each minute in seconds, by a CPU limit and by other work, as bars like in {@link Chart}. */
 record DelayChart(List<Double> byLimit, List<Double> byOthers) {
     private static final int MINUTE_WIDTH = (Chart.RIGHT - Chart.LEFT) / Delay.MINUTES;
     static final int BAR_WIDTH = MINUTE_WIDTH / 2 - 1;
 
-    /** The delay of a single period must not fill the chart. */
-    private static final double LEAST_SCALE = 0.4;
+    /** The lowest top of the scale, so that the delay of a single period does not fill the chart. */
+    private static final double MIN_SCALE_SECONDS = 0.4;
 
     record Bar(String cssClass, int x, long height) {}
 
@@ -33,6 +33,7 @@ record DelayChart(List<Double> byLimit, List<Double> byOthers) {
         return Stream.concat(byLimit.stream(), byOthers.stream());
     }
 
+    /** Returns false for the value that marks a container which never catches up with its work. */
     private static boolean isKnown(double seconds) {
         return seconds < DelayEstimator.AT_LIMIT_SECONDS;
     }
@@ -41,24 +42,25 @@ record DelayChart(List<Double> byLimit, List<Double> byOthers) {
         return !seconds().allMatch(DelayChart::isKnown);
     }
 
-    private double scale() {
-        return seconds().filter(DelayChart::isKnown).reduce(LEAST_SCALE, Math::max);
+    private double scaleSeconds() {
+        return seconds().filter(DelayChart::isKnown).reduce(MIN_SCALE_SECONDS, Math::max);
     }
 
+    /** Returns the labels of the vertical axis. */
     List<Chart.Label> amounts() {
         Chart.Label zero = new Chart.Label(Chart.BOTTOM, "0");
         return seconds().noneMatch(each -> each > 0 && isKnown(each))
                 ? List.of(zero)
-                : List.of(zero, label(scale() / 2), label(scale()));
+                : List.of(zero, label(scaleSeconds() / 2), label(scaleSeconds()));
     }
 
     private Chart.Label label(double seconds) {
         return new Chart.Label(Chart.BOTTOM - height(seconds), HumanUnits.delay(seconds));
     }
 
-    /** An unknown delay rises above the scale. */
+    /** Returns the height of a bar. The bar of an unknown delay rises above the scale. */
     private long height(double seconds) {
-        return isKnown(seconds) ? Math.round((Chart.BOTTOM - Chart.TOP) * seconds / scale()) : Chart.BOTTOM;
+        return isKnown(seconds) ? Math.round((Chart.BOTTOM - Chart.TOP) * seconds / scaleSeconds()) : Chart.BOTTOM;
     }
 
     List<Bar> bars() {

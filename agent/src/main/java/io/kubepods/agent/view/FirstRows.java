@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * {@code /api/v1/node?sort=trouble&limit=30} has only the first containers, and two headers count the others. An agent that does not understand
- * the parameters sends all containers.
+ * Shortens the node's report: {@code /api/v1/node?sort=trouble&limit=30} has only the first containers, and two headers
+ * count the others. An agent that does not understand the parameters sends all containers.
  */
 public final class FirstRows {
     public static final String OMITTED = "Kubepods-Omitted";
@@ -43,7 +43,7 @@ public final class FirstRows {
         return new Response(first.status(), first.contentType(), headers, first.body());
     }
 
-    /** Returns 0 for a text that is no count. */
+    /** Parses a number of up to six digits; returns 0 for any other text. */
     public static int count(String text) {
         return text.matches("\\d{1,6}") ? Integer.parseInt(text) : 0;
     }

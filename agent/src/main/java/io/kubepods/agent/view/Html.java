@@ -36,7 +36,7 @@ final class Html {
         void render(HtmlTemplateOutput out, HtmlInterceptor interceptor, T model);
     }
 
-    /** Escaping for HTML leaves control characters, and those that reverse the text. */
+    /** Also makes control characters safe, and those that reverse the text. Escaping for HTML leaves them. */
     private static final class SafeOutput extends OwaspHtmlTemplateOutput {
         SafeOutput(Writer html) {
             super(new WriterOutput(html));
@@ -76,12 +76,12 @@ final class Html {
         return "/pod?name=" + urlEncoded(pod);
     }
 
-    /** "2027-01-05 08:15:03 UTC" */
+    /** Returns a text such as "2027-01-05 08:15:03 UTC". */
     static String dayAndClock(Instant time) {
         return DAY_AND_CLOCK.format(time);
     }
 
-    /** The CSS class that gives throttling and delays a colour. They have one only if they do harm. */
+    /** Returns the CSS class for throttling and delays. They get a colour only with a CPU warning or worse. */
     static String delayClass(List<Problem> problems) {
         boolean isHarmed = problems.stream()
                 .anyMatch(each -> Problem.CPU.equals(each.resource())

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a container's memory as a bar that is 100 wide at the limit. */
+/** The parts of a container's memory as a bar that is 100 wide at the limit. 64Mi of a 256Mi limit are 25 wide. */
 record MemoryBar(String label, List<Segment> segments) {
     record Segment(String cssClass, String x, String width) {}
 
@@ -16,7 +16,7 @@ record MemoryBar(String label, List<Segment> segments) {
 
     /** Returns null if the parts are unknown, and without a limit, because the bar would always be full. */
     static @Nullable MemoryBar of(ContainerReport.Memory memory) {
-        long whole = Math.max(orZero(memory.limitBytes()), orZero(memory.usageBytes()));
+        long fullBytes = Math.max(orZero(memory.limitBytes()), orZero(memory.usageBytes()));
         if (orZero(memory.limitBytes()) == 0 || memory.anonBytes() == null) {
             return null;
         }
@@ -28,7 +28,7 @@ record MemoryBar(String label, List<Segment> segments) {
         List<Segment> segments = new ArrayList<>();
         double x = 0;
         for (Part part : parts) {
-            double width = Math.max(0, Math.min(100 - x, 100.0 * orZero(part.bytes) / whole));
+            double width = Math.max(0, Math.min(100 - x, 100.0 * orZero(part.bytes) / fullBytes));
             if (width >= 0.5) {
                 segments.add(new Segment(part.name.substring(0, 1), rounded(x), rounded(width)));
             }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Suggests existing names that resemble a mistyped one. */
 public final class NearestNames {
-    private static final int SHOWN = 3;
+    private static final int MAX_SUGGESTIONS = 3;
 
     private NearestNames() {}
 
@@ -18,13 +18,13 @@ public final class NearestNames {
                         .thenComparingInt(name -> distanceOfBeginning(written, name))
                         .thenComparingInt(name -> distance(written, name))
                         .thenComparing(Comparator.naturalOrder()))
-                .limit(SHOWN)
+                .limit(MAX_SUGGESTIONS)
                 .toList();
     }
 
     /**
-     * Compares with the whole name and with its beginnings up to a dash, because users leave out what a Deployment adds
-     * to its pods' names.
+     * Returns the least distance to the whole name or to one of its beginnings up to a dash. Users leave out what a
+     * Deployment adds to its pods' names.
      */
     private static int distanceOfBeginning(String written, String name) {
         int least = distance(written, name);

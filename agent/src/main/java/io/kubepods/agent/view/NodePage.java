@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 /**
  * The page of the node. It works without JavaScript: a form sorts and filters. With JavaScript, its list refreshes every two seconds.
  *
- * @param nodeName in the API; "" if unknown
+ * @param ends the recent terminations
+ * @param nodeName the node's name in the API; "" if unknown
  */
 record NodePage(
         NodeReport node,
@@ -33,7 +34,7 @@ record NodePage(
         String metricsPath,
         List<Example> examples) {
     private static final int MAX_ROWS = 200;
-    private static final int MAX_ENDS = 3;
+    private static final int MAX_TERMINATIONS = 3;
 
     /** The node is short of memory if less than this share of it is left before an eviction. */
     private static final double SHORT_OF_MEMORY = 0.1;
@@ -50,33 +51,39 @@ record NodePage(
                 .toList();
     }
 
-    /** Those that the table lacks. One for each pod, so that neither a crash loop nor one namespace hides the others. */
+    /**
+     * Returns the latest terminations that the table lacks. There is at most one for each pod, and namespaces take
+     * turns, so that neither a crash loop nor one namespace hides the others.
+     */
     List<TerminationReport.Entry> lastEnds() {
         Set<String> pods = new HashSet<>();
         node.containers().stream()
                 .filter(row -> row.problems().stream().anyMatch(each -> each.time() != null))
                 .forEach(row -> pods.add(row.podPath()));
         List<TerminationReport.Entry> last = new ArrayList<>(ends.terminations());
-        last.removeIf(end -> !query.matches(end.namespace(), end.podPath()) || !pods.add(end.podPath()));
-        FairShare.<TerminationReport.Entry>byNamespace(end -> Objects.requireNonNullElse(end.namespace(), ""))
-                .trim(last, MAX_ENDS);
+        last.removeIf(termination -> !query.matches(termination.namespace(), termination.podPath()) || !pods.add(termination.podPath()));
+        FairShare.<TerminationReport.Entry>byNamespace(termination -> Objects.requireNonNullElse(termination.namespace(), ""))
+                .trim(last, MAX_TERMINATIONS);
         return last;
     }
 
-    /** An alert about the node is shown with its culprit and with its victims. One without a culprit concerns every pod. */
+    /** Returns the open alerts that concern the selected containers. */
     List<AlertReport> alerts(List<ContainerReport> selected) {
         Set<String> problems = selected.stream()
                 .flatMap(row -> row.problems().stream())
                 .map(Problem::id)
                 .collect(Collectors.toSet());
-        return node.alerts().stream()
-                .filter(alert -> alert.pod() == null
-                        ? alert.namespace() == null
-                                || problems.contains(alert.problem())
-                                || query.matches(alert.namespace(), Objects.toString(alert.culprit(), ""))
-                        : query.matches(
-                                alert.namespace(), alert.podPath() + "/" + Objects.toString(alert.container(), "")))
-                .toList();
+        return node.alerts().stream().filter(alert -> isShown(alert, problems)).toList();
+    }
+
+    /** Applies the filter. A node's alert shows with its culprit and its victims, or always if it names no pods. */
+    private boolean isShown(AlertReport alert, Set<String> selectedProblems) {
+        if (alert.pod() != null) {
+            return query.matches(alert.namespace(), alert.podPath() + "/" + Objects.toString(alert.container(), ""));
+        }
+        return alert.namespace() == null
+                || selectedProblems.contains(alert.problem())
+                || query.matches(alert.namespace(), Objects.toString(alert.culprit(), ""));
     }
 
     ContainerTable table(List<ContainerReport> selected) {
@@ -89,9 +96,9 @@ record NodePage(
 
     private boolean isShortOfMemory() {
         NodeReport.Memory memory = node.memory();
-        Long ofKubelet = memory.untilEvictionBytes() == null ? memory.availableBytes() : memory.untilEvictionBytes();
-        Long left = memory.kubeletOverestimates() ? memory.kernelAvailableBytes() : ofKubelet;
-        return left != null && memory.totalBytes() != null && left < SHORT_OF_MEMORY * memory.totalBytes();
+        Long kubeletBytes = memory.untilEvictionBytes() == null ? memory.availableBytes() : memory.untilEvictionBytes();
+        Long leftBytes = memory.kubeletOverestimates() ? memory.kernelAvailableBytes() : kubeletBytes;
+        return leftBytes != null && memory.totalBytes() != null && leftBytes < SHORT_OF_MEMORY * memory.totalBytes();
     }
 
     /** The values above the table, by title. */

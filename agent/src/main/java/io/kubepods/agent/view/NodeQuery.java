@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
 record NodeQuery(ContainerOrder order, String namespace, String find, boolean isAll) {
     static NodeQuery of(Request request) {
         ContainerOrder order = Stream.of(ContainerOrder.values())
-                .filter(each -> each.name().equalsIgnoreCase(one(request, "sort")))
+                .filter(each -> each.name().equalsIgnoreCase(firstValue(request, "sort")))
                 .findFirst()
                 .orElse(ContainerOrder.TROUBLE);
         return new NodeQuery(
                 order,
-                one(request, "namespace").strip(),
-                one(request, "find"),
-                !one(request, "all").isEmpty());
+                firstValue(request, "namespace").strip(),
+                firstValue(request, "find"),
+                !firstValue(request, "all").isEmpty());
     }
 
     /** Returns the first value of a parameter, or "". */
-    private static String one(Request request, String name) {
+    private static String firstValue(Request request, String name) {
         List<String> all = request.query().getOrDefault(name, List.of());
         return all.isEmpty() ? "" : all.getFirst();
     }
@@ -34,7 +34,7 @@ record NodeQuery(ContainerOrder order, String namespace, String find, boolean is
                 .toList();
     }
 
-    /** Ignores case. Each word of the search must be somewhere in the name. */
+    /** Returns true if the namespace passes the filter, and the name has each word of the search, in any case. */
     boolean matches(@Nullable String ownNamespace, String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return (namespace.isEmpty() || namespace.equals(ownNamespace))

@@ -16,25 +16,25 @@ import java.util.stream.Stream;
 final class PodLinks {
     private static final Pattern NAME = Pattern.compile("(?<![\\w./-])[a-z0-9-]+/[a-z0-9.-]*[a-z0-9]");
 
-    /** Each is NAMESPACE/NAME. */
+    /** The node's pods, as NAMESPACE/NAME. */
     private final NavigableSet<String> pods;
 
-    private final String own;
+    private final String ownPod;
 
     record Part(String text, boolean isPod) {}
 
-    private PodLinks(NavigableSet<String> pods, String own) {
+    private PodLinks(NavigableSet<String> pods, String ownPod) {
         this.pods = pods;
-        this.own = own;
+        this.ownPod = ownPod;
     }
 
-    /** @param own the name of the page's pod, which gets no link */
-    static PodLinks of(NodeReport node, TerminationReport ends, String own) {
+    /** Collects the pods of both reports. {@code ownPod} is the page's pod, which gets no link. */
+    static PodLinks of(NodeReport node, TerminationReport terminations, String ownPod) {
         return new PodLinks(
-                Stream.concat(node.containers().stream(), ends.terminations().stream())
+                Stream.concat(node.containers().stream(), terminations.terminations().stream())
                         .map(PodName::podPath)
                         .collect(Collectors.toCollection(TreeSet::new)),
-                own);
+                ownPod);
     }
 
     List<Part> split(String text) {
@@ -52,9 +52,9 @@ final class PodLinks {
         return parts;
     }
 
-    /** A workload's name is the start of its pods' names. {@link PodSearch} finds them by that. */
+    /** Returns true for another pod, or a workload whose name starts a pod's name, as {@link PodSearch} accepts. */
     private boolean isLinked(String name) {
         String replica = pods.ceiling(name + "-");
-        return !name.equals(own) && (pods.contains(name) || (replica != null && replica.startsWith(name + "-")));
+        return !name.equals(ownPod) && (pods.contains(name) || (replica != null && replica.startsWith(name + "-")));
     }
 }

@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page of one pod: why it ended or is slow, charts, its containers, and then the kernel's files.
+ * The page of one pod: why it terminated or is slow, charts, its containers, and then the kernel's files.
  *
+ * @param ends the recent terminations of the node
  * @param pod null if the name has neither a cgroup nor a termination. The node's report may still have the pod's stopped containers.
  * @param error why no pod was found
  */
@@ -35,7 +36,7 @@ record PodPage(
         return pod != null || !rows().isEmpty();
     }
 
-    /** Null if the page is about the whole pod. */
+    /** Returns the one container that the page is about; null if it is about the whole pod. */
     @Nullable
     String onlyContainer() {
         return pod == null ? null : pod.onlyContainer();
@@ -57,10 +58,10 @@ record PodPage(
     }
 
     ContainerTable table() {
-        return new ContainerTable(rows(), null, false, node.time(), List.of());
+        return new ContainerTable(rows(), /* query= */ null, /* hasRanks= */ false, node.time(), List.of());
     }
 
-    /** Without a report, the rows have the problems. */
+    /** Returns the problems from the pod's report, or from its containers' rows if there is no report. */
     Diagnosis diagnosis() {
         if (pod != null) {
             return ReportedProblems.withoutEvents(pod);

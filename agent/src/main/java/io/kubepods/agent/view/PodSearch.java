@@ -55,52 +55,42 @@ public final class PodSearch {
         String[] parts = asked.strip().replaceFirst("/$", "").split("/", -1);
         Map<String, PodState> running = new LinkedHashMap<>();
         model.shownPods().forEach(pod -> running.put(pod.toString(), pod));
-        Map<String, List<Termination>> ended = terminations.log().detailed().stream()
-                .filter(end -> !end.pod().isEmpty())
+        Map<String, List<Termination>> terminated = terminations.log().detailed().stream()
+                .filter(termination -> !termination.pod().isEmpty())
                 .collect(Collectors.groupingBy(
-                        end -> end.namespace() + "/" + end.pod(), LinkedHashMap::new, Collectors.toList()));
-        List<String> pods = parts.length > 3 ? List.of() : matching(running.keySet(), ended.keySet(), parts);
+                        termination -> termination.namespace() + "/" + termination.pod(), LinkedHashMap::new, Collectors.toList()));
+        List<String> pods = parts.length > 3 ? List.of() : matching(running.keySet(), terminated.keySet(), parts);
         if (pods.size() > 1) {
-            throw new NotFoundException(
-                    "There are " + pods.size() + " pods " + asked + " on this node; name one of them: "
-                            + pods.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
-                            + (pods.size() > MAX_NAMES ? ", …" : "."),
-                    null,
-                    false);
+            throw ambiguous(asked, pods);
         }
         if (pods.isEmpty()) {
-            List<String> names = Stream.concat(running.keySet().stream(), ended.keySet().stream())
+            List<String> names = Stream.concat(running.keySet().stream(), terminated.keySet().stream())
                     .distinct()
                     .toList();
             Instant dropped = parts.length < 2 ? null : PodReporter.droppedUntil(parts[0], parts[1], terminations);
-            if (dropped != null) {
-                throw new NotFoundException(
-                        "There is no known pod " + asked + " on this node. An abnormal termination up to "
-                                + dropped.truncatedTo(ChronoUnit.SECONDS)
-                                + " may be missing: the agent had too many, and dropped some.",
-                        null,
-                        true);
-            }
-            throw notFound("pod " + asked, asked, names, model.podsProblem());
+            throw dropped != null
+                    ? perhapsDropped(asked, dropped)
+                    : notFound("pod " + asked, asked, names, model.podsProblem());
         }
-        String only = parts.length == 3 ? parts[2] : null;
+        String onlyContainer = parts.length == 3 ? parts[2] : null;
         PodState pod = running.get(pods.getFirst());
         if (pod == null) {
-            List<Termination> ends = ended.getOrDefault(pods.getFirst(), List.of()).stream()
-                    .filter(end -> only == null || end.concerns(only))
+            List<Termination> ends = terminated.getOrDefault(pods.getFirst(), List.of()).stream()
+                    .filter(termination -> onlyContainer == null || termination.concerns(onlyContainer))
                     .toList();
             if (ends.isEmpty()) {
-                throw notFound("container " + only + " of " + pods.getFirst(), asked, pods, "");
+                throw notFound("container " + onlyContainer + " of " + pods.getFirst(), asked, pods, "");
             }
-            return reports.withAlerts(node -> PodReporter.ended(node, ends, only, terminations), only);
+            return reports.withAlerts(node -> PodReporter.ended(node, ends, onlyContainer, terminations), onlyContainer);
         }
         PodReport report = reports.withAlerts(
-                node -> PodReporter.report(node, pod, only, terminations).listening(reports.listeners(pod)), only);
-        if (only != null
+                node -> PodReporter.report(node, pod, onlyContainer, terminations).listening(reports.listeners(pod)), onlyContainer);
+        boolean isUnknownContainer = onlyContainer != null
                 && report.containers().isEmpty()
                 && report.restarts().isEmpty()
                 && report.terminations().stream()
-                        .allMatch(end -> end.containers().isEmpty())) {
+                        .allMatch(termination -> termination.containers().isEmpty());
+        if (isUnknownContainer) {
             List<String> names = model.shownContainersOf(pod).stream()
                     .map(ContainerState::toString)
                     .toList();
@@ -109,22 +99,36 @@ public final class PodSearch {
         return report;
     }
 
+    private static NotFoundException ambiguous(String asked, List<String> pods) {
+        String message = "There are " + pods.size() + " pods " + asked + " on this node; name one of them: "
+                + pods.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (pods.size() > MAX_NAMES ? ", …" : ".");
+        return new NotFoundException(message, /* nearest= */ null, /* isInDoubt= */ false);
+    }
+
+    private static NotFoundException perhapsDropped(String asked, Instant droppedUntil) {
+        String message = "There is no known pod " + asked + " on this node. An abnormal termination up to "
+                + droppedUntil.truncatedTo(ChronoUnit.SECONDS)
+                + " may be missing: the agent had too many, and dropped some.";
+        return new NotFoundException(message, /* nearest= */ null, /* isInDoubt= */ true);
+    }
+
     /**
-     * Finds pods by name. The namespace is optional. So is the end that a Deployment or StatefulSet adds to its pods' names,
-     * because a node usually has only one such pod. Pods that have ended count if no running one matches as well.
+     * Finds pods by name. The namespace is optional. So is the suffix that a Deployment or StatefulSet adds, because a
+     * node usually has only one such pod. Exact names win over prefixes, and then running pods over terminated ones.
      */
-    private static List<String> matching(Set<String> running, Set<String> ended, String[] parts) {
+    private static List<String> matching(Set<String> running, Set<String> terminated, String[] parts) {
         String name = parts.length == 1 ? "[^/]*/" + Pattern.quote(parts[0]) : Pattern.quote(parts[0] + "/" + parts[1]);
         return Stream.of(name, name + "-.*")
                 .map(pattern -> Pattern.compile(pattern).asMatchPredicate())
-                .flatMap(matches -> Stream.of(running, ended)
+                .flatMap(matches -> Stream.of(running, terminated)
                         .map(pods -> pods.stream().filter(matches).toList()))
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
     }
 
-    /** @param problem why pods may be missing; "" if there is no known reason */
+    /** Returns the error with similar names. {@code problem} says why pods may be missing, or is "". */
     private static NotFoundException notFound(String what, String asked, List<String> names, String problem) {
         List<String> nearest = NearestNames.of(asked, names);
         return new NotFoundException(
@@ -132,6 +136,6 @@ public final class PodSearch {
                         + (nearest.isEmpty() ? "." : "; did you mean " + String.join(", ", nearest) + "?")
                         + (problem.isEmpty() ? "" : " " + problem),
                 nearest,
-                false);
+                /* isInDoubt= */ false);
     }
 }

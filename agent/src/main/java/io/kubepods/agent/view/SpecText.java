@@ -29,80 +29,80 @@ public final class SpecText {
 
     public static List<String> of(PodReport pod) {
         SpecText text = new SpecText();
-        text.spec(pod);
+        text.addSpec(pod);
         return text.lines;
     }
 
-    /** Only the files that differ from the spec, and why the spec cannot be compared. Each part begins with an empty line. */
+    /** Returns why the spec cannot be compared, and the files that differ. Each part begins with an empty line. */
     static List<String> differences(PodReport pod) {
         SpecText text = new SpecText();
         List<String> reasons = Stream.concat(Stream.ofNullable(pod.specUnknown()), pod.refused().stream())
                 .toList();
         if (!reasons.isEmpty()) {
-            text.line("");
-            reasons.forEach(text::line);
+            text.addLine("");
+            reasons.forEach(text::addLine);
         }
-        text.differentFiles("the pod", pod.files());
-        pod.containers().forEach(each -> text.differentFiles("container " + each.container(), each.files()));
+        text.addDifferentFiles("the pod", pod.files());
+        pod.containers().forEach(each -> text.addDifferentFiles("container " + each.container(), each.files()));
         return text.lines;
     }
 
-    private void differentFiles(String owner, List<PodReport.FileCheck> files) {
+    private void addDifferentFiles(String owner, List<PodReport.FileCheck> files) {
         List<PodReport.FileCheck> different =
                 files.stream().filter(SpecText::isDifferent).toList();
         if (!different.isEmpty()) {
-            line("");
-            line("Files of " + owner + " that differ from the spec");
-            files(different);
+            addLine("");
+            addLine("Files of " + owner + " that differ from the spec");
+            addFileTable(different);
         }
     }
 
-    private void spec(PodReport pod) {
+    private void addSpec(PodReport pod) {
         PodReport.Qos qos = pod.qos();
         if (pod.specUnknown() != null) {
-            line(pod.specUnknown());
+            addLine(pod.specUnknown());
         }
         if (qos.why() != null) {
-            line(qos.why());
+            addLine(qos.why());
         }
-        mismatch(qos.computed(), qos.status(), "The API server reports QoS class");
-        mismatch(qos.computed(), qos.directory(), "The pod's cgroup belongs to QoS class");
-        pod.refused().forEach(this::line);
+        addQosMismatch(qos.computed(), qos.status(), "The API server reports QoS class");
+        addQosMismatch(qos.computed(), qos.directory(), "The pod's cgroup belongs to QoS class");
+        pod.refused().forEach(this::addLine);
         if (pod.resize().is(Resize.PENDING) || pod.resize().is(Resize.IN_PROGRESS)) {
-            line("A resize is " + pod.resize().text().replace('_', ' ')
+            addLine("A resize is " + pod.resize().text().replace('_', ' ')
                     + ": files may differ from the spec until it is done.");
         } else if (pod.resize().in(Resize.class).isEmpty()) {
-            line("The state of its resize is " + pod.resize() + ".");
+            addLine("The state of its resize is " + pod.resize() + ".");
         }
-        line(
+        addLine(
                 pod.evictionRank() != null
                         ? "If the node runs short of memory, it is number " + pod.evictionRank() + " of "
                                 + pod.evictionRanks() + " to be evicted."
                         : "It has no place in the order of evictions: it is critical, has ended, or its spec is unknown.");
-        line("");
-        line("Pod " + pod.uid());
-        files(pod.files());
+        addLine("");
+        addLine("Pod " + pod.uid());
+        addFileTable(pod.files());
         for (PodReport.Container container : pod.containers()) {
-            line("");
-            line("Container " + container.container());
-            files(container.files());
+            addLine("");
+            addLine("Container " + container.container());
+            addFileTable(container.files());
             if (container.oomScoreAdj() != null) {
-                line("  oom_score_adj " + container.oomScoreAdj());
+                addLine("  oom_score_adj " + container.oomScoreAdj());
             }
             if (container.oomRank() != null) {
-                line("  When the node is out of memory: killed as number " + container.oomRank() + " of "
+                addLine("  When the node is out of memory: killed as number " + container.oomRank() + " of "
                         + container.oomRanks() + ".");
             }
         }
     }
 
-    private void mismatch(@Nullable String own, @Nullable String other, String words) {
-        if (own != null && other != null && !own.equals(other)) {
-            line(words + " " + other + ", which does not match the spec.");
+    private void addQosMismatch(@Nullable String computed, @Nullable String reported, String words) {
+        if (computed != null && reported != null && !computed.equals(reported)) {
+            addLine(words + " " + reported + ", which does not match the spec.");
         }
     }
 
-    private void files(List<PodReport.FileCheck> files) {
+    private void addFileTable(List<PodReport.FileCheck> files) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("FILE", "ASKED", "EXPECTED", "KERNEL SAYS", "VERDICT"));
         List<PodReport.FileCheck> differencesFirst = new ArrayList<>(files);
@@ -110,8 +110,8 @@ public final class SpecText {
         for (PodReport.FileCheck file : differencesFirst) {
             rows.add(List.of(
                     file.file().text(),
-                    dash(file.asked()),
-                    dash(file.expected()),
+                    orDash(file.asked()),
+                    orDash(file.expected()),
                     Objects.toString(file.kernel(), "-"),
                     AuditSentences.verdict(file)));
         }
@@ -124,18 +124,18 @@ public final class SpecText {
                     .orElse(0);
             format.append("  %-").append(width).append('s');
         }
-        rows.forEach(row -> line(String.format(format.toString(), row.toArray()).stripTrailing()));
+        rows.forEach(row -> addLine(String.format(format.toString(), row.toArray()).stripTrailing()));
     }
 
     private static boolean isDifferent(PodReport.FileCheck file) {
         return file.verdict().is(Audit.Verdict.DRIFT) || file.verdict().is(Audit.Verdict.DIFFERS);
     }
 
-    private static String dash(@Nullable String reason) {
-        return reason == null ? "-" : reason;
+    private static String orDash(@Nullable String text) {
+        return text == null ? "-" : text;
     }
 
-    private void line(String line) {
+    private void addLine(String line) {
         lines.add(line);
     }
 }

@@ -35,7 +35,7 @@ record TextChart(String label, String text) {
         return null;
     }
 
-    /** The newest one for a problem that lasts, and otherwise the one that stops at the end. */
+    /** Returns the newest timeline for a lasting problem, or the one that ends within 10 s of a termination. */
     private static @Nullable Timeline timeline(Problem problem, List<Timeline> history) {
         Instant time = problem.time();
         return history.stream()
@@ -62,7 +62,10 @@ record TextChart(String label, String text) {
         return new TextChart(label, bars(series, seconds, top) + " up to " + peak + " in " + range);
     }
 
-    /** Each bar has the highest value of its time. One without a value repeats the bar before it. */
+    /**
+     * Returns the bars, which are full at {@code top}. Each has the highest value of its time. An empty one repeats the
+     * bar before it.
+     */
     private static String bars(Series series, int seconds, long top) {
         int width = Math.min(WIDTH, series.size());
         long[] highest = new long[width];
@@ -74,7 +77,9 @@ record TextChart(String label, String text) {
         StringBuilder bars = new StringBuilder();
         long value = 0;
         for (long each : highest) {
-            value = each < 0 ? value : each;
+            if (each >= 0) {
+                value = each;
+            }
             bars.append(BARS.charAt((int) Math.round((BARS.length() - 1.0) * Math.min(value, top) / top)));
         }
         return bars.toString();

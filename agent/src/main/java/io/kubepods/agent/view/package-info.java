@@ -1,4 +1,4 @@
-/** Renders core's reports as JSON, text and HTML, and has their sentences. */
+/** Renders the diagnosis' reports as JSON, text and HTML. The jte templates call the records of this package. */
 @NullMarked
 package io.kubepods.agent.view;
 
