@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** All settings, validated. {@link Options} describes them. Null if a setting is not used. */
+/** All settings, validated. {@link Options} describes them. An unused setting is null. */
 public record Config(
         Path cgroupfs,
         Path procfs,
@@ -26,7 +26,13 @@ public record Config(
 
     /** The name of this node in the API; "" if it is not known. */
     public String nodeName() {
-        return demo ? DemoNode.NAME : kube != null ? kube.nodeName() : podsFile != null ? podsFile.nodeName() : "";
+        if (demo) {
+            return DemoNode.NAME;
+        }
+        if (kube != null) {
+            return kube.nodeName();
+        }
+        return podsFile != null ? podsFile.nodeName() : "";
     }
 
     public record Web(
@@ -43,7 +49,7 @@ public record Config(
 
         public Web(
                 ListenAddress listenAddress, String telemetryPath, @Nullable Path configFile, boolean kubernetesAuth) {
-            this(listenAddress, telemetryPath, configFile, kubernetesAuth, false);
+            this(listenAddress, telemetryPath, configFile, kubernetesAuth, /* privateReports= */ false);
         }
 
         /** True if the agent serves something else than its own metrics at this path. All of /api/ is reserved. */
@@ -54,13 +60,12 @@ public record Config(
         }
     }
 
-    /** @param nodeName name of this node in the API; "" if unknown */
+    /** The file of --pods.file, and this node's name in the API, which is "" if unknown. */
     public record PodsList(Path path, String nodeName) {}
 
     /**
-     * @param kubelet for its configuration
-     * @param syncTimeout how long readiness waits for the first list of pods
-     * @param stats for the kubelet's summary
+     * The access to the API server. {@code kubelet} is for the kubelet's configuration, and {@code stats} for its
+     * summary. {@code syncTimeout} is how long readiness waits for the first list of pods.
      */
     public record Kube(
             ApiServer server,

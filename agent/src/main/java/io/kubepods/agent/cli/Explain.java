@@ -14,11 +14,10 @@ import java.time.Duration;
 
 /** The {@code explain} command: shows one pod, from the running agent or directly from the files. */
 final class Explain {
-
     static final String NO_HISTORY =
             "No history: read from the files, without an agent. Earlier OOM kills and throttling may be missing.";
 
-    private static final Duration RECHECK = Duration.ofMillis(1_100);
+    private static final Duration RECHECK_DELAY = Duration.ofMillis(1_100);
 
     enum Output {
         TEXT,
@@ -44,12 +43,11 @@ final class Explain {
      */
     static void settle(Launcher launcher, NodeSampler sampler) throws InterruptedException {
         if (sampler.sample(NodeModel::isUnsettled)) {
-            launcher.sleep(RECHECK);
+            launcher.sleep(RECHECK_DELAY);
         }
     }
 
     static void print(PodReport pod, Output output, PrintStream out) throws IOException {
-
         TerminalSize size = TerminalSize.ofStandardOutput();
         int columns = size == null ? ProblemText.MAX_COLUMNS : size.columns();
         out.print(

@@ -10,7 +10,7 @@ public interface Launcher {
 
     LocalNode open(Config config) throws IOException;
 
-    /** Waits on the clock of the nodes that it opens. */
+    /** Sleeps by the clock of the nodes that this launcher opens. */
     default void sleep(Duration time) throws InterruptedException {
         Thread.sleep(time.toMillis());
     }

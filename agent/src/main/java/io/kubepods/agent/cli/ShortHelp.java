@@ -34,14 +34,14 @@ final class ShortHelp {
         sections.addAll(sections.indexOf(SECTION_KEY_OPTION_LIST_HEADING), commands);
         main.setHelpSectionKeys(sections);
         main.setUsageHelpAutoWidth(true);
-        main.getHelpSectionMap().put(SECTION_KEY_OPTION_LIST, ShortHelp::flags);
+        main.getHelpSectionMap().put(SECTION_KEY_OPTION_LIST, ShortHelp::flagList);
         for (CommandLine each : main.getSubcommands().values()) {
             each.getHelpSectionMap().put(SECTION_KEY_DESCRIPTION, ShortHelp::description);
-            each.getHelpSectionMap().put(SECTION_KEY_OPTION_LIST, ShortHelp::flags);
+            each.getHelpSectionMap().put(SECTION_KEY_OPTION_LIST, ShortHelp::flagList);
         }
     }
 
-    private static String flags(Help help) {
+    private static String flagList(Help help) {
         Set<String> listed = LISTED_AGENT_FLAGS.get(help.commandSpec().name());
         List<OptionSpec> flags = new ArrayList<>(help.commandSpec().options());
         if (listed != null) {
@@ -50,7 +50,7 @@ final class ShortHelp {
         return help.optionListExcludingGroups(flags, help.createDefaultLayout(), null, help.parameterLabelRenderer());
     }
 
-    /** Breaks lines only at spaces. Picocli also breaks the names of flags, after a dot. */
+    /** Returns the description, wrapped only at spaces. Picocli would also break a flag's name after a dot. */
     private static String description(Help help) {
         UsageMessageSpec usage = help.commandSpec().usageMessage();
         return "\n" + usage.description()[0].replaceAll("(.{1," + usage.width() + "})( |$)", "$1\n") + "\n";

@@ -21,26 +21,26 @@ final class Top {
             node.awaitNames();
             node.tick();
             Explain.settle(launcher, sampler);
-            Callable<NodeReport> view = () -> {
+            Callable<NodeReport> readReport = () -> {
                 node.tick();
                 return node.diagnostics().reports().node();
             };
-            show(config.demo() ? "" : Explain.NO_HISTORY + "\n", view, once, out);
+            show(config.demo() ? "" : Explain.NO_HISTORY + "\n", readReport, once, out);
         }
     }
 
-    /** @param notice a line above the table, or "" */
-    static void show(String notice, Callable<NodeReport> view, boolean once, PrintStream out) throws Exception {
+    /** Prints the table once, or redraws it every second. {@code notice} is a line above the table, or "". */
+    static void show(String notice, Callable<NodeReport> readReport, boolean once, PrintStream out) throws Exception {
         TerminalSize size = TerminalSize.ofStandardOutput();
         if (once || size == null) {
             out.print(notice
-                    + TopText.of(view.call(), size == null ? TopText.UNLIMITED : size.columns(), Integer.MAX_VALUE));
+                    + TopText.of(readReport.call(), size == null ? TopText.UNLIMITED : size.columns(), Integer.MAX_VALUE));
             out.flush();
             return;
         }
         while (!out.checkError()) {
             int noticeRows = (notice.length() + size.columns() - 1) / size.columns();
-            String text = notice + TopText.of(view.call(), size.columns(), Math.max(1, size.rows() - noticeRows));
+            String text = notice + TopText.of(readReport.call(), size.columns(), Math.max(1, size.rows() - noticeRows));
             // From the top left, clears the rest of each line and of the screen. Clearing all of it first would
             // flicker.
             out.print("\033[H" + text.replace("\n", "\033[K\n") + "\033[J");

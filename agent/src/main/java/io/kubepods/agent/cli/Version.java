@@ -7,11 +7,11 @@ public final class Version {
     public static final String NUMBER =
             Objects.requireNonNullElse(Version.class.getPackage().getImplementationVersion(), "development");
 
-    /** "" for a build without git. */
+    /** The commit; "" for a build without git. */
     public static final String COMMIT =
             Objects.requireNonNullElse(Version.class.getPackage().getSpecificationVersion(), "");
 
-    /** As in 0.1.0+0a1b2c3d. */
+    /** The version with the commit, as in 0.1.0+0a1b2c3d. */
     public static final String BUILD = COMMIT.isEmpty() ? NUMBER : NUMBER + "+" + COMMIT;
 
     private Version() {}
