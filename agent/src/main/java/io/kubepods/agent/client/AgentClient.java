@@ -20,7 +20,7 @@ public final class AgentClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Set<String> ALL_ADDRESSES = Set.of("", "0.0.0.0", "::");
 
-    /** A response of an agent has one of these fields. */
+    /** The fields by which an agent's response is recognised. It has one of them. */
     record Envelope(@Nullable String error, @Nullable Object containers) {}
 
     private final ListenAddress address;
@@ -35,10 +35,10 @@ public final class AgentClient {
         hasTls = login.needsTls() || refusesPlainHttp();
     }
 
-    /** Sends no credentials. */
+    /** Probes without credentials. Returns true for the status 400, and for any failure but a timeout. */
     private boolean refusesPlainHttp() throws InterruptedException {
         try {
-            return get("/healthz", false, "").status() == 400;
+            return get("/healthz", /* withTls= */ false, /* authorization= */ "").status() == 400;
         } catch (IOException e) {
             return !(e instanceof SocketTimeoutException);
         }
@@ -53,7 +53,7 @@ public final class AgentClient {
         }
     }
 
-    /** Returns the report at this path. The agent's error message becomes that of the exception. */
+    /** Returns the report at this path. If the agent sends an error, the exception has its message. */
     public <T extends Record> T ask(String path, Class<T> type) throws IOException, InterruptedException {
         Reply reply;
         try {

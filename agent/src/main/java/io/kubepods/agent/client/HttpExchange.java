@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One GET, with or without TLS, on the caller's thread. The JDK's client cannot use a connection that is not a socket. */
 public final class HttpExchange {
-    /** The report of a node with 900 pods has 4 MiB. */
+    /** The largest body in bytes. The report of a node with 900 pods has 4 MiB. */
     private static final int MAX_BODY = 16 << 20;
 
     public interface Sender {
@@ -38,7 +38,7 @@ public final class HttpExchange {
     }
 
     public interface Receiver {
-        /** Throws an exception after the timeout, and at the end of the connection. */
+        /** Returns the next bytes. Throws an exception after the timeout, and at the end of the connection. */
         ByteBuffer receive(Duration timeout) throws IOException, InterruptedException;
     }
 
@@ -53,14 +53,14 @@ public final class HttpExchange {
     private final Receiver receiver;
     private final long deadline;
 
-    /** @param deadline by {@link System#nanoTime} */
+    /** Creates an exchange that must finish before the deadline, which is a {@link System#nanoTime}. */
     public HttpExchange(Sender sender, Receiver receiver, long deadline) {
         this.sender = sender;
         this.receiver = receiver;
         this.deadline = deadline;
     }
 
-    /** @param authorization the header's value; "" for none */
+    /** Sends the request, and waits for the reply. {@code authorization} is the header's value, or "" for none. */
     public Reply get(String path, @Nullable SSLEngine tls, String authorization)
             throws IOException, InterruptedException {
         EmbeddedChannel channel = new EmbeddedChannel(
