@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns the problems that a pod's owner has accepted into notes. */
+/** Turns a problem into a note if the pod's owner has accepted it, by naming it in an annotation of the pod. */
 public final class Acceptance {
     private static final String RULE_PREFIX = "kubepods";
 
     /** The names by which an annotation can accept the problem of each check, in lower case. */
-    private static final Map<Check, Set<String>> NAMES =
-            Catalogue.CHECKS.stream().collect(Collectors.toMap(check -> check, Acceptance::namesOf));
+    private static final Map<Check, Set<String>> NAMES_BY_CHECK =
+            Catalogue.CHECKS.stream().collect(Collectors.toMap(check -> check, Acceptance::namesThatAccept));
 
     /** The ids that only the plugin finds. PluginCatalogueTest compares them with its checks. */
     public static final Set<String> OF_PLUGIN = Set.of(
@@ -48,11 +48,10 @@ public final class Acceptance {
 
     private Acceptance() {}
 
-    /** @param accepted the ids in the pod's annotation */
+    /** Turns a problem or an unclear risk into a note without a fix, if a name in the annotation accepts it. */
     public static Problem apply(Problem problem, Collection<String> accepted) {
-        if (accepted.isEmpty()
-                || (problem.isNote() && !problem.isUnclearRisk())
-                || !isAccepted(problem.id(), accepted)) {
+        boolean isPlainNote = problem.isNote() && !problem.isUnclearRisk();
+        if (accepted.isEmpty() || isPlainNote || !isAccepted(problem.id(), accepted)) {
             return problem;
         }
         return problem.toBuilder()
@@ -63,26 +62,27 @@ public final class Acceptance {
                 .build();
     }
 
+    /** Returns true if the names accept at least one kind of termination. */
     public static boolean includesEnd(Collection<String> accepted) {
         return Catalogue.CHECKS.stream()
                 .map(Catalogue::kind)
                 .anyMatch(kind -> kind.scope() == Check.Scope.END && isAccepted(kind.id(), accepted));
     }
 
-    /** @param accepted ids of problems, and names or labels of alerts */
+    /** Returns true if a name accepts the problem with this id. A name is an id, or the name or label of an alert. */
     public static boolean isAccepted(String id, Collection<String> accepted) {
         if (accepted.isEmpty()) {
             return false;
         }
         Check check = Catalogue.find(id);
-        Set<String> names = check == null ? Set.of() : NAMES.getOrDefault(check, Set.of());
-        return accepted.stream().map(Acceptance::meaning).anyMatch(each -> each.equals(id) || names.contains(each));
+        Set<String> names = check == null ? Set.of() : NAMES_BY_CHECK.getOrDefault(check, Set.of());
+        return accepted.stream().map(Acceptance::meaningOf).anyMatch(each -> each.equals(id) || names.contains(each));
     }
 
     /** Returns the names that accept no problem. */
     public static List<String> unknown(Collection<String> accepted) {
         return accepted.stream()
-                .filter(name -> !OF_PLUGIN.contains(meaning(name)))
+                .filter(name -> !OF_PLUGIN.contains(meaningOf(name)))
                 .filter(name -> Catalogue.CHECKS.stream()
                         .noneMatch(check -> isAccepted(check.kind().id(), List.of(name))))
                 .toList();
@@ -96,27 +96,28 @@ public final class Acceptance {
                 .toList();
     }
 
-    private static String meaning(String name) {
+    private static String meaningOf(String name) {
         String spelling = name.toLowerCase(Locale.ROOT).replace('-', '_');
         return MEANINGS.getOrDefault(spelling, spelling);
     }
 
-    /** A later entry wins. So memory_near_limit means the id, although it is an alert's label too, and MemoryNearLimit means the alert. */
+    /** Maps each spelling to an id or to the name of an alert. A later entry wins. */
     private static Map<String, String> meanings() {
+        // So memory_near_limit means the id, although it is an alert's label too. MemoryNearLimit means the alert.
         List<String> ids = Stream.concat(
                         Catalogue.CHECKS.stream().map(check -> check.kind().id()), OF_PLUGIN.stream())
                 .toList();
-        Map<String, String> all = new HashMap<>();
-        ids.forEach(id -> all.put(id.replace("_", ""), id)); // as in OOMKilled
+        Map<String, String> meant = new HashMap<>();
+        ids.forEach(id -> meant.put(id.replace("_", ""), id)); // as in OOMKilled
         for (Alert alert : Alert.values()) {
             String rule = alert.ruleName().toLowerCase(Locale.ROOT);
-            Stream.of(rule, rule.substring(RULE_PREFIX.length()), alert.label()).forEach(name -> all.put(name, rule));
+            Stream.of(rule, rule.substring(RULE_PREFIX.length()), alert.label()).forEach(name -> meant.put(name, rule));
         }
-        ids.forEach(id -> all.put(id, id));
-        return Map.copyOf(all);
+        ids.forEach(id -> meant.put(id, id));
+        return Map.copyOf(meant);
     }
 
-    private static Set<String> namesOf(Check check) {
+    private static Set<String> namesThatAccept(Check check) {
         Set<String> names = new HashSet<>(check.acceptedAs());
         names.add(check.kind().id());
         alertsOf(check).filter(alert -> !alert.joinsVictims()).forEach(alert -> names.add(alert.ruleName()));

@@ -30,7 +30,7 @@ public enum Alert {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The name of its rule, which people see in their messages. */
+    /** Returns the name of the alert's rule, which people see in their messages: KubepodsOomLoop. */
     public String ruleName() {
         return "Kubepods"
                 + switch (this) {
@@ -43,17 +43,17 @@ public enum Alert {
                 };
     }
 
-    /** True if the problems of several pods make one such alert, which names their cause. */
+    /** Returns true if the problems of several waiting pods open one common alert, which names their cause. */
     public boolean joinsVictims() {
         return this == NODE_CPU_CONTENTION || this == NODE_MEMORY_STALL;
     }
 
-    /** True if it warns of harm that has not happened yet. */
+    /** Returns true if this alert warns of harm that has not happened yet. */
     public boolean isRisk() {
         return this == MEMORY_NEAR_LIMIT || this == MEMORY_GROWS;
     }
 
-    /** True if only the pod's status shows whether its harm goes on. */
+    /** Returns true if only the pod's status shows whether the harm behind this alert goes on. */
     public boolean needsStatus() {
         return this == POD_DOWN || this == RESTARTS_WHILE_THROTTLED;
     }

@@ -19,16 +19,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who makes the pods of a node wait for one resource, and who should act. Checks, pages and alerts all read this one answer.
+ * Says who makes the pods of a node wait for one resource, and who should act. Checks, pages and alerts all use it.
  *
- * <p>A request protects a pod, and a limit slows one down. So the agent recommends a CPU limit only for work that can wait. Otherwise the waiting pods raise
- * their requests.
+ * <p>A request protects a pod, and a limit slows one down. So the agent recommends a CPU limit only for work that can
+ * wait. Otherwise the waiting pods raise their requests.
  *
- * <p>The culprit uses more than it requests, and its excess is larger than that of all other workloads combined.
+ * <p>A suspect's <em>excess</em> is its use above its requests. The culprit's excess is larger than that of all other
+ * workloads combined. For example, a Job uses 3 cores and requests 0.5, while a waiting server uses 1.5 and requests 1.
+ * The excesses are 2.5 and 0.5, so the Job is the culprit.
  *
- * @param culprit null unless one suspect clearly leads, and can be told to change
- * @param suspects the furthest above its requests first
- * @param waiting without the culprit's own pods
+ * @param culprit null unless one suspect clearly leads, can be told to change, and makes other pods wait
+ * @param suspects the workloads and system services that used the resource, the largest excess first
+ * @param waiting the pods that wait, without the culprit's own pods
  * @param isRollout true if the starts of servers and workers explain the waits, which then end by themselves
  */
 public record Blame(
@@ -42,20 +44,20 @@ public record Blame(
 
     public static final String MEMORY_HOG = "memory_hog";
 
-    /** A culprit's use above its requests is at least this share of all use. */
-    private static final double MIN_SHARE = 0.1;
+    /** The smallest excess of a workload that is a culprit, as a share of all use. */
+    private static final double MIN_SHARE_OF_WORKLOAD = 0.1;
 
-    /** A system service must have this larger share. It has no request, so all of its use is an excess. */
+    /** The smallest excess of a system service. It is higher, because a service has no request. */
     private static final double MIN_SHARE_OF_SERVICE = 0.25;
 
     private static final double MIN_EXCESS_MILLIS = 250;
     private static final double MIN_EXCESS_BYTES = 32 << 20;
 
-    /** An alert keeps its culprit while that has this share of the largest excess, because a new culprit would be a new alert. */
-    private static final double MIN_SHARE_OF_WORST = 0.5;
+    /** The share of the largest excess with which a culprit stays, because a new culprit would be a new alert. */
+    private static final double MIN_SHARE_TO_STAY_CULPRIT = 0.5;
 
     /** A suspect is still starting while this share of its use is from its first minutes. */
-    private static final double SHARE_OF_START = 2.0 / 3;
+    private static final double STARTUP_SHARE = 2.0 / 3;
 
     /**
      * The cgroups of the runtime's and the kubelet's own services. A limit on one of these slows down the start of every pod. k3s, RKE2, k0s and
@@ -67,7 +69,7 @@ public record Blame(
               (containerd | crio | (cri-)?dockerd? | kubelet | kubelite | k3s(-agent|-node|-server)? | rke2-(agent|server) | k0s(controller|worker))
               (\\.service)?""", Pattern.COMMENTS);
 
-    /** The names are values of the label {@code cause}. */
+    /** The reason for the waits. The names are values of the label {@code cause}. */
     public enum Cause {
         WORKLOAD,
         SYSTEM_SERVICE,
@@ -80,69 +82,69 @@ public record Blame(
         }
     }
 
-    /** @param canRaiseRequest true if it requests less than it needs, and a higher request fits the node */
+    /** A waiting pod. It can raise its request if that is below its need, and a higher request fits the node. */
     public record Waiting(Pod pod, boolean canRaiseRequest) {}
 
     public static Blame none(Resource resource) {
         return new Blame(resource, null, List.of(), List.of(), false);
     }
 
-    /** @param isInAlert true for the culprit of an alert that is open or pending */
+    /** Finds the culprit. {@code isInAlert} is true for the culprit of an alert that is open or pending. */
     public static Blame of(
             Resource resource, List<Consumption> uses, List<Waiting> waiting, Predicate<Suspect> isInAlert) {
         List<Suspect> suspects = Suspect.rank(uses, resource);
         Suspect leader = leader(suspects, isInAlert);
-        Suspect culprit = leader != null
-                        && (resource == Resource.MEMORY
-                                || canWait(leader.largest().pod()))
-                ? leader
-                : null;
+        boolean canLeaderChange = leader != null
+                && (resource == Resource.MEMORY || canWait(leader.largest().pod()));
+        Suspect culprit = canLeaderChange ? leader : null;
         List<Waiting> others = waiting.stream()
                 .filter(each -> culprit == null || !culprit.includes(each.pod))
                 .toList();
-        double ofStarts = suspects.stream()
+        double startupExcess = suspects.stream()
                 .filter(Blame::isStarting)
                 .mapToDouble(Suspect::excess)
                 .sum();
-        boolean isRollout = culprit != null ? isStarting(culprit) : ofStarts > MIN_SHARE * total(suspects);
+        boolean isRollout =
+                culprit != null ? isStarting(culprit) : startupExcess > MIN_SHARE_OF_WORKLOAD * totalUse(suspects);
         return new Blame(resource, others.isEmpty() ? null : culprit, suspects, others, isRollout);
     }
 
-    /** Returns the suspect whose excess is larger than that of all others together. Small system services are the node's normal load, and do not count. */
+    /** Returns the suspect with most of the excess, or null. The culprit of an alert is preferred. */
     private static @Nullable Suspect leader(List<Suspect> suspects, Predicate<Suspect> isInAlert) {
-        double total = total(suspects);
-        double excess = suspects.stream()
-                .filter(each -> each.largest().pod() != null || isLarge(each, total))
+        // Small system services are the node's normal load, and do not count.
+        double totalUse = totalUse(suspects);
+        double totalExcess = suspects.stream()
+                .filter(each -> each.largest().pod() != null || hasLargeExcess(each, totalUse))
                 .mapToDouble(Suspect::excess)
                 .sum();
         List<Suspect> large =
-                suspects.stream().filter(each -> isLarge(each, total)).toList();
+                suspects.stream().filter(each -> hasLargeExcess(each, totalUse)).toList();
         return large.stream()
                 .filter(each -> isInAlert.test(each)
                         && each.excess()
-                                >= MIN_SHARE_OF_WORST * suspects.getFirst().excess())
+                                >= MIN_SHARE_TO_STAY_CULPRIT * suspects.getFirst().excess())
                 .findFirst()
                 .or(() -> large.stream()
-                        .filter(each -> each.excess() > excess / 2)
+                        .filter(each -> each.excess() > totalExcess / 2)
                         .findFirst())
                 .orElse(null);
     }
 
-    private static boolean isLarge(Suspect suspect, double total) {
-        double share = suspect.largest().pod() == null ? MIN_SHARE_OF_SERVICE : MIN_SHARE;
-        double least = suspect.resource() == Resource.CPU ? MIN_EXCESS_MILLIS : MIN_EXCESS_BYTES;
-        return suspect.excess() > Math.max(least, share * total);
+    private static boolean hasLargeExcess(Suspect suspect, double totalUse) {
+        double minShare = suspect.largest().pod() == null ? MIN_SHARE_OF_SERVICE : MIN_SHARE_OF_WORKLOAD;
+        double minExcess = suspect.resource() == Resource.CPU ? MIN_EXCESS_MILLIS : MIN_EXCESS_BYTES;
+        return suspect.excess() > Math.max(minExcess, minShare * totalUse);
     }
 
-    private static double total(List<Suspect> suspects) {
+    private static double totalUse(List<Suspect> suspects) {
         return suspects.stream().mapToDouble(Suspect::used).sum();
     }
 
     private static boolean isStarting(Suspect suspect) {
-        return suspect.usedForStarts() > SHARE_OF_START * suspect.used();
+        return suspect.usedForStarts() > STARTUP_SHARE * suspect.used();
     }
 
-    /** @param pod null for a system service */
+    /** Returns true if a CPU limit may slow down this pod. Null stands for a system service, which can wait. */
     private static boolean canWait(@Nullable Pod pod) {
         return pod == null || acceptsThrottling(pod) || Clients.of(pod) != Clients.LIKELY;
     }
@@ -151,6 +153,7 @@ public record Blame(
         return Acceptance.isAccepted(Edit.ACCEPT_THROTTLING.to(), pod.accepted());
     }
 
+    /** Returns the reason for the waits. A workload that accepts being the culprit is not named as the reason. */
     public Cause cause() {
         Pod pod = culprit == null ? null : culprit.largest().pod();
         if (culprit != null && pod == null) {
@@ -164,7 +167,7 @@ public record Blame(
         return waiting.stream().anyMatch(Waiting::canRaiseRequest) ? Cause.LOW_REQUESTS : Cause.NODE_FULL;
     }
 
-    /** True if the waiting workloads should hear of their waits: there is no culprit, or its limit has not ended them. */
+    /** Returns true if the waiting pods should act: they request too little, or the culprit's limit is not enough. */
     public boolean asksWaitingPods() {
         Cause cause = cause();
         if (cause != Cause.WORKLOAD || resource == Resource.MEMORY) {
@@ -182,12 +185,12 @@ public record Blame(
 
     /** The edits for the culprit's largest container, the main one first. Empty if there is no such container, or it has these values. */
     public List<Edit> edits() {
-        return settings().stream()
+        return culpritSettings().stream()
                 .map(each -> Edit.setting(requireNonNull(culprit).largest().name(), each.name(), each))
                 .toList();
     }
 
-    private List<ResourceSetting> settings() {
+    private List<ResourceSetting> culpritSettings() {
         Consumption largest = culprit == null ? null : culprit.largest();
         Pod pod = largest == null ? null : largest.pod();
         if (largest == null || pod == null || pod.isEphemeral(largest.name())) {
@@ -196,16 +199,16 @@ public record Blame(
         return CulpritValues.of(resource, resourcesOf(largest), Math.round(largest.amount()));
     }
 
-    /** Call only for the blame for CPU. */
+    /** Returns what the advice on requests and limits needs to know. Call only if the resource is CPU. */
     public CpuBlame forAdvice() {
         boolean explainsWaits = isRollout || !(asksWaitingPods() || cause() == Cause.NODE_FULL);
         if (culprit == null || cause() != Cause.WORKLOAD) {
             return new CpuBlame(!waiting.isEmpty(), explainsWaits, Set.of(), "", List.of());
         }
-        Set<String> pods = culprit.parts().stream()
+        Set<String> culpritUids = culprit.parts().stream()
                 .map(each -> requireNonNull(each.pod()).uid())
                 .collect(Collectors.toSet());
-        return new CpuBlame(true, explainsWaits, pods, culprit.largest().name(), settings());
+        return new CpuBlame(true, explainsWaits, culpritUids, culprit.largest().name(), culpritSettings());
     }
 
     public static Resources resourcesOf(Consumption container) {

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The sentences about a {@link Blame}. It words each suspect once, however many pods wait. Used by one thread. */
+/** Writes the sentences about a {@link Blame}, and caches them for all waiting pods. Not thread-safe. */
 public final class BlameWords {
     static final BlameWords NONE = new BlameWords(Blames.NONE.cpu());
 
@@ -29,21 +29,14 @@ public final class BlameWords {
         }
     }
 
-    /**
-     * @param above those that are far above their requests, the furthest first
-     * @param largest the one with most of the use, if there is one
-     */
+    /** The suspects to name: those far above their requests, the furthest first, and any with most of the use. */
     private record Named(List<Use> above, List<Use> largest) {}
 
     public BlameWords(Blame blame) {
         this.blame = blame;
     }
 
-    /**
-     * Names those that took the resource; "" if that is not known.
-     *
-     * @param pod a waiting pod, whose own workload is left out; null for none
-     */
+    /** Returns a sentence on who took the resource; "" if unknown. It leaves out the workload of a given pod. */
     public String users(@Nullable Pod pod) {
         if (blame.suspects().isEmpty()) {
             return "";
@@ -68,21 +61,21 @@ public final class BlameWords {
     }
 
     private Named findNamed() {
-        double least = blame.resource() == Resource.CPU ? MIN_NAMED_MILLIS : MIN_NAMED_BYTES;
-        double total = blame.suspects().stream().mapToDouble(Suspect::used).sum();
+        double minAmount = blame.resource() == Resource.CPU ? MIN_NAMED_MILLIS : MIN_NAMED_BYTES;
+        double totalUse = blame.suspects().stream().mapToDouble(Suspect::used).sum();
         return new Named(
-                uses(each -> each.excess() >= least),
-                uses(each -> each.used() > Math.max(least, MIN_SHARE_WITHIN_REQUEST * total)));
+                usesOf(each -> each.excess() >= minAmount),
+                usesOf(each -> each.used() > Math.max(minAmount, MIN_SHARE_WITHIN_REQUEST * totalUse)));
     }
 
-    private List<Use> uses(Predicate<Suspect> isNamed) {
+    private List<Use> usesOf(Predicate<Suspect> isNamed) {
         return blame.suspects().stream()
                 .filter(isNamed)
-                .map(each -> new Use(each, use(each)))
+                .map(each -> new Use(each, describeUse(each)))
                 .toList();
     }
 
-    private static String use(Suspect suspect) {
+    private static String describeUse(Suspect suspect) {
         String used = amount(suspect.resource(), suspect.used());
         Owner owner = suspect.owner();
         if (owner == null) {
@@ -99,7 +92,7 @@ public final class BlameWords {
                 : HumanUnits.bytes(Math.round(amount));
     }
 
-    /** Lists each workload that waits. */
+    /** Returns the names of the waiting workloads, such as "shop/api and shop/web". */
     public String waiting() {
         if (waiting == null) {
             waiting = HumanUnits.listed(blame.waiting().stream()

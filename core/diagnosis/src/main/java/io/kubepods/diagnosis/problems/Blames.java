@@ -11,7 +11,7 @@ public record Blames(Blame cpu, Blame memory) {
         return resource == Resource.CPU ? cpu : memory;
     }
 
-    /** True if the pod is a culprit in only one of the two. */
+    /** Returns true if this and the other blames disagree on whether the pod is a culprit, for CPU or for memory. */
     public boolean differFor(Pod pod, Blames other) {
         return cpu.blames(pod) != other.cpu.blames(pod) || memory.blames(pod) != other.memory.blames(pod);
     }

@@ -8,13 +8,13 @@ import io.kubepods.measure.Failures;
  * @param step the id of a check, or the words for another step
  */
 public record Bug(String step, Throwable cause) {
-    /** Throws a {@linkplain Failures#throwIfFatal fatal} cause again. */
+    /** Wraps the exception, or throws it again if it is {@linkplain Failures#throwIfFatal fatal}. */
     public static Bug caught(String step, Throwable cause) {
         Failures.throwIfFatal(cause);
         return new Bug(step, cause);
     }
 
-    /** The entry under "Not checked". */
+    /** Returns the entry that a report lists under "Not checked". */
     public String notChecked() {
         return step + " (please report this bug: " + cause.getClass().getSimpleName() + ")";
     }

@@ -64,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All checks of the agent. */
 public final class Catalogue {
-    /** The order matters for terminations: the first check that matches explains one. */
+    /** All checks. The order matters for a termination, because the first check that matches explains it. */
     public static final List<Check> CHECKS = Stream.concat(
                     Stream.of(
                             new NodeOomKilled(),
@@ -140,12 +140,12 @@ public final class Catalogue {
 
     private Catalogue() {}
 
-    /** Unlike {@link Check#kind}, this allocates nothing. */
+    /** Returns the check's cached kind. Unlike {@link Check#kind}, this allocates nothing. */
     static Check.Kind kind(Check check) {
         return Objects.requireNonNull(KINDS_BY_CHECK.get(check));
     }
 
-    /** Returns false for an unknown id, which a newer agent may send. */
+    /** Returns true if the kind with this id has the trait; false for an unknown id, which a newer agent may send. */
     public static boolean has(String id, Trait trait) {
         Check check = find(id);
         return check != null && kind(check).traits().contains(trait);
@@ -167,12 +167,14 @@ public final class Catalogue {
         return check == null ? List.of() : kind(check).triggers();
     }
 
+    /** Returns true if the kind of the first problem is declared to cause the kind of the second. */
     static boolean explains(Problem cause, Problem effect) {
         Check ofCause = BY_ID.get(cause.id());
         Check ofEffect = find(effect.id());
         return ofCause != null && ofEffect != null && kind(ofCause).explains().contains(ofEffect.getClass());
     }
 
+    /** Returns the check with this id, or null. The plugin's id not_started finds {@link NotRunning}. */
     static @Nullable Check find(String id) {
         return BY_ID.get(id.equals(NotRunning.NOT_STARTED) ? NotRunning.ID : id);
     }

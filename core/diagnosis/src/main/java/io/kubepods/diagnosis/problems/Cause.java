@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why a problem has happened, as far as code needs to know. Problems of one kind with equal causes are one entry.
  *
- * @param object another one that is at fault, such as a node. Only the plugin sets it
+ * @param object another Kubernetes object that is at fault, such as a node. Only the plugin sets it
  * @param detail tells two causes of one kind apart; "" if there is none
  */
 public record Cause(Kind kind, @Nullable ObjectRef object, String detail) {
@@ -14,17 +14,17 @@ public record Cause(Kind kind, @Nullable ObjectRef object, String detail) {
     public enum Kind {
         /** The problem's id says all that is known. */
         UNKNOWN,
-        /** The detail is the code. */
+        /** The detail is the exit code. */
         EXIT_CODE,
-        /** The detail has whose limit was hit, and its bytes. */
+        /** An OOM kill. The detail has whose limit was hit, and its bytes. */
         MEMORY_LIMIT,
         /** The kernel still has the memory limit from before a resize. */
         FAILED_RESIZE,
         OWN_STORAGE_LIMIT,
         HEAP_EXHAUSTED,
-        /** Its log names another resource that has run out. The detail says which. */
+        /** The container's log names another resource that has run out. The detail says which. */
         RESOURCE_EXHAUSTED,
-        /** The detail is a hash of the error in its log. */
+        /** The detail is a hash of the error in the container's log. */
         LOGGED_ERROR,
         /** The detail is the kubelet's reason, such as ErrImagePull. */
         CONTAINER_WAITS,
@@ -37,7 +37,7 @@ public record Cause(Kind kind, @Nullable ObjectRef object, String detail) {
         SCHEDULER,
         /** The detail is what the nodes lack, or what closes them. */
         NO_NODE_FITS,
-        /** It needs a Service that does not work. */
+        /** The pod needs a Service that does not work. */
         SERVICE
     }
 

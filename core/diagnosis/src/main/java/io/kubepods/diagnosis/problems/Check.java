@@ -6,23 +6,24 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks for one kind of problem. Its id, threshold, severity and words are in one file. {@link Catalogue} lists all checks. */
 public interface Check {
+    /** What a check is run for. */
     enum Scope {
-        /** Each container that runs, and one that has ended, with the facts from just before. */
+        /** Each running container, and a terminated one with the facts from just before its termination. */
         RUNNING_CONTAINER,
         /** Each container of the spec, also if it does not run. */
         CONTAINER,
         POD,
         POD_AND_CONTAINERS,
-        /** A {@link Facts#end}. The first check that finds a problem decides. */
+        /** A termination, which is in {@link Facts#end}. The first check that finds a problem decides. */
         END
     }
 
     /**
      * A kind of problem. docs/reference/problems.md has its words.
      *
-     * @param when what it means, and when it is reported
+     * @param when the manual's text on what the problem means, and when it is reported
      * @param explains the checks whose problems this one causes, so that they are not listed beside it
-     * @param triggers when it opens an alert
+     * @param triggers when the problem opens an alert
      */
     record Kind(
             String id,
@@ -52,17 +53,19 @@ public interface Check {
             return id.equals(problem.id());
         }
 
-        public Kind with(Trait... all) {
-            return new Kind(id, scope, when, remedy, explains, Set.of(all), triggers);
+        public Kind with(Trait... newTraits) {
+            return new Kind(id, scope, when, remedy, explains, Set.of(newTraits), triggers);
         }
 
-        public Kind alerts(Trigger... all) {
-            return new Kind(id, scope, when, remedy, explains, traits, List.of(all));
+        public Kind alerts(Trigger... newTriggers) {
+            return new Kind(id, scope, when, remedy, explains, traits, List.of(newTriggers));
         }
     }
 
     /**
-     * @param problem without its id, container and time
+     * The outcome of a check: a problem, a reason why the check was not possible, or neither.
+     *
+     * @param problem without its id, container and time, which the caller adds
      * @param notChecked what could not be checked, with the reason in parentheses
      */
     record Result(@Nullable Problem problem, @Nullable String notChecked) {
@@ -81,7 +84,7 @@ public interface Check {
 
     Result run(Facts facts);
 
-    /** The ids of other kinds. An owner who accepts one of those also means this one. */
+    /** Returns further ids or names of alerts. An owner who accepts one of them also accepts this problem. */
     default Set<String> acceptedAs() {
         return Set.of();
     }

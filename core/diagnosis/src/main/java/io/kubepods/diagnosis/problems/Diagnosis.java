@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.problems;
 
+import io.kubepods.model.kubelet.Pod;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * What is wrong with a pod.
  *
  * @param problems the worst first, without those that another one explains
- * @param notes hints and old ends, which are no trouble
+ * @param notes hints and old terminations, which have the severity 0
  * @param notChecked what could not be checked, with the reason in parentheses
  * @param hasFailure true if a check has failed because of a bug
  */
@@ -28,21 +29,24 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         this(problems, notes, notChecked, false);
     }
 
+    /** Returns true if the problem itself is unproven, and not only its cause. */
     public static boolean isSuspected(Problem problem) {
         return problem.hasSuspicion() && problem.has(Trait.MAY_BE_UNPROVEN);
     }
 
     /**
-     * @param current those of the pod and of each container
-     * @param ends from {@link TerminationProblems#summarize}
+     * Runs all checks on the current facts, and adds the problems of terminations.
+     *
+     * @param current the facts of the pod and of each container
+     * @param terminations from {@link TerminationProblems#summarize}
      */
-    public static Diagnosis of(List<Facts> current, List<Problem> ends) {
-        return of(current, ends, _ -> {});
+    public static Diagnosis of(List<Facts> current, List<Problem> terminations) {
+        return of(current, terminations, _ -> {});
     }
 
-    /** @param onFailure is called for each check that throws */
-    public static Diagnosis of(List<Facts> current, List<Problem> ends, Consumer<Bug> onFailure) {
-        List<Problem> found = new ArrayList<>(ends);
+    /** Like {@link #of(List, List)}, and calls {@code onFailure} for each check that throws. */
+    public static Diagnosis of(List<Facts> current, List<Problem> terminations, Consumer<Bug> onFailure) {
+        List<Problem> found = new ArrayList<>(terminations);
         Set<String> notChecked = new LinkedHashSet<>();
         List<Bug> bugs = new ArrayList<>();
         for (Facts facts : current) {
@@ -55,10 +59,8 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                             .id(kind.id())
                             .container(facts.container(), null)
                             .build();
-                    found.add(
-                            facts.pod() == null
-                                    ? named
-                                    : Acceptance.apply(named, facts.pod().accepted()));
+                    Pod pod = facts.pod();
+                    found.add(pod == null ? named : Acceptance.apply(named, pod.accepted()));
                 } else if (result.notChecked() != null) {
                     notChecked.add(result.notChecked());
                 }
@@ -69,7 +71,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         return new Diagnosis(all.problems, all.notes, all.notChecked, !bugs.isEmpty());
     }
 
-    /** A check with a bug costs only its own verdict. */
+    /** Runs one check. If the check throws, only its own result is lost, and becomes "not checked". */
     static Check.Result run(Check check, Facts facts, Consumer<Bug> onFailure) {
         try {
             return check.run(facts);
@@ -80,17 +82,14 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         }
     }
 
-    /** Adds the entries of checks that have failed because of a bug. */
+    /** Returns a copy with these entries under "not checked". They name checks that failed because of a bug. */
     public Diagnosis withFailures(Collection<String> entries) {
-        return entries.isEmpty()
-                ? this
-                : new Diagnosis(
-                        problems,
-                        notes,
-                        Stream.concat(notChecked.stream(), entries.stream())
-                                .distinct()
-                                .toList(),
-                        true);
+        if (entries.isEmpty()) {
+            return this;
+        }
+        List<String> allNotChecked =
+                Stream.concat(notChecked.stream(), entries.stream()).distinct().toList();
+        return new Diagnosis(problems, notes, allNotChecked, /* hasFailure= */ true);
     }
 
     private static boolean applies(Check.Scope scope, Facts facts) {
@@ -126,18 +125,19 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         return false;
     }
 
-    /** An end explains only the note that its container was restarted or is down. What is slow now has another cause. */
+    /** Returns true if the first problem causes the second, which is then not listed on its own. */
     private static boolean explains(Problem cause, Problem effect) {
         boolean isSameSubject = cause.container() == null
                 || effect.container() == null
                 || cause.container().equals(effect.container());
+        // A termination explains only the note that its container was restarted or is down, and no current slowness.
         if (cause.time() != null) {
             return isSameSubject && effect.isNote() && effect.has(Trait.FOLLOWS_TERMINATION);
         }
         return isSameSubject && !cause.isNote() && Catalogue.explains(cause, effect);
     }
 
-    /** The cause is as severe as its worst effect. It names the effects, because an alert may have been about one of them. */
+    /** Raises the cause to its worst effect's severity, and names the effects, because an alert may be about one. */
     private static Problem withEffects(Problem cause, List<Problem> found) {
         List<Problem> effects = new ArrayList<>();
         for (Problem effect : found) {
@@ -148,9 +148,9 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         if (effects.isEmpty()) {
             return cause;
         }
-        int worst = effects.stream().mapToInt(Problem::severity).max().orElse(0);
+        int worstSeverity = effects.stream().mapToInt(Problem::severity).max().orElse(0);
         return cause.toBuilder()
-                .severity(Math.max(worst, cause.severity()))
+                .severity(Math.max(worstSeverity, cause.severity()))
                 .evidence(ProblemLine.quote("Likely consequences:", effects))
                 .build();
     }
@@ -167,7 +167,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                 hasFailure);
     }
 
-    /** What an answer begins with: the problems, and then the risks that cannot be judged yet. */
+    /** Returns what an answer begins with: the problems, and then the risks that cannot be judged yet. */
     public List<Problem> first() {
         return Stream.concat(problems.stream(), notes.stream().filter(Problem::isUnclearRisk))
                 .toList();
@@ -178,6 +178,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         return notes.stream().filter(each -> !each.isUnclearRisk()).toList();
     }
 
+    /** Returns a copy without the notes about the style of the spec. */
     public Diagnosis withoutStyle() {
         return new Diagnosis(
                 problems,
@@ -191,7 +192,7 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
         return problems.isEmpty() ? 0 : problems.getFirst().severity();
     }
 
-    /** @param change must keep each problem's severity */
+    /** Applies a change to each problem, but not to the notes. The change must keep the severity. */
     public Diagnosis map(UnaryOperator<Problem> change) {
         return problems.isEmpty()
                 ? this

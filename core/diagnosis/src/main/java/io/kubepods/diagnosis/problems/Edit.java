@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One value of a pod's spec that a fix changes. The components are fields of the JSON API.
  *
- * @param container null for that of the problem, and for a field of the pod
+ * @param container null for the problem's own container, and for a field of the pod
  * @param field of a container, such as {@code limits.cpu} or {@code livenessProbe.timeoutSeconds}; of the pod, if it begins with {@code spec.};
  *     or an option of a runtime, such as {@code -Xmx}
- * @param from null if it is not set, or not known
+ * @param from the current value; null if it is not set, or not known
  */
 public record Edit(
         @Nullable String container, String field, @Nullable String from, String to) {
-    /** Stands for the size of a memory volume at this path. */
+    /** The {@code field} that stands for the size of a memory volume at this path. */
     public static final String SHARED_MEMORY = "/dev/shm";
 
     /** Adds {@code throttled} to the problems that the pod accepts. */
@@ -27,6 +27,7 @@ public record Edit(
         return new Edit(null, field, from == null ? null : from.toString(), to.toString());
     }
 
+    /** Returns the edit from the value in the spec to the recommended value. */
     static Edit setting(@Nullable String container, String field, ResourceSetting value) {
         return new Edit(
                 container,
@@ -44,7 +45,7 @@ public record Edit(
         return Stream.of(Option.values()).anyMatch(each -> each.text().equals(field));
     }
 
-    /** "limits.cpu from 200m to 1" */
+    /** Describes the edit: "limits.cpu from 200m to 1". {@link #range} returns only " from 200m to 1". */
     public String words() {
         return field + (container == null ? "" : " of " + container) + range();
     }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Writes the sentences of a fix. */
 public final class FixWords {
-    /** After a resize that has not reached the kernel. */
+    /** The fix after a resize that has not reached the kernel. */
     public static final String REPLACE_POD = "Replace the pod. Check first that its template has the new limit too.";
 
     public static final String ADD_REPLICAS =
@@ -32,20 +32,21 @@ public final class FixWords {
 
     private FixWords() {}
 
+    /** Joins the sentences of all steps. A remark on the origin of a raised value comes before any final actions. */
     public static String of(List<Step> steps) {
         List<String> sentences = new ArrayList<>();
         String remark = "";
-        int afterRemedy = 0;
+        int remarkIndex = 0;
         for (Step step : steps) {
             sentences.add(of(step));
             if (step instanceof Raise raise) {
-                remark = remark(raise.source());
+                remark = remarkOnSource(raise.source());
             }
             if (!(step instanceof Step.Action)) {
-                afterRemedy = sentences.size();
+                remarkIndex = sentences.size();
             }
         }
-        sentences.add(afterRemedy, remark); // the words of a last action lead to its command
+        sentences.add(remarkIndex, remark); // the words of a last action lead to its command
         sentences.removeIf(String::isEmpty);
         return String.join(" ", sentences);
     }
@@ -55,7 +56,7 @@ public final class FixWords {
             case Step.Advice(String text) -> text;
             case Step.Change change -> change.text();
             case Raise raise ->
-                lead(raise.when()) + " " + values(raise) + "."
+                lead(raise.when()) + " " + settingsToRaise(raise) + "."
                         + (raise.when() == Raise.When.IF_MORE_THREADS ? " " + SPREAD_WORK : "");
             case Step.AlsoSet(Edit option) -> alsoSet(option.to());
             case Step.NoRoom(Resource resource) -> resource == Resource.CPU ? ADD_REPLICAS : LARGER_NODES;
@@ -77,13 +78,13 @@ public final class FixWords {
         return "With the new limit, also set " + option + ".";
     }
 
-    /** @param limit the value and its container */
+    /** Returns the fix for a pod that takes the CPUs of others. {@code limit} names the value and its container. */
     public static String limitForCulprit(String limit) {
         return "If its work can wait, set limits.cpu to " + limit + ", and add the annotation " + Pod.ACCEPT
                 + ": throttled to the pod template. Keep its request, or set a small one if it has none.";
     }
 
-    /** @param request the value and its container */
+    /** Returns the fix for a pod that takes the memory of others. {@code request} names the value and container. */
     public static String requestForCulprit(String request) {
         return "If it needs that much, raise requests.memory to " + request
                 + ", so that it gets a node with enough room.";
@@ -96,7 +97,7 @@ public final class FixWords {
         return "The new request does not fit this node, which has " + amount + " left to request.";
     }
 
-    /** The words before the setting. */
+    /** Returns the words before the setting, such as "To gain time, raise". */
     public static String lead(Raise.When when) {
         return switch (when) {
             case NOW -> "Raise";
@@ -107,7 +108,7 @@ public final class FixWords {
         };
     }
 
-    private static String values(Raise raise) {
+    private static String settingsToRaise(Raise raise) {
         if (raise.edits().isEmpty()) {
             return (raise.isOfPod() ? "the pod's " : "its ") + raise.setting();
         }
@@ -118,7 +119,7 @@ public final class FixWords {
                 .toList());
     }
 
-    private static String remark(Raise.Source source) {
+    private static String remarkOnSource(Raise.Source source) {
         return switch (source) {
             case ESTIMATE -> "The value is an estimate, so look again afterwards.";
             case NOT_YET -> "kubectl kubepods advise has a value after ten minutes.";

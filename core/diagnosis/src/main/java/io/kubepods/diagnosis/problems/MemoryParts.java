@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryParts {
     private final Map<String, Long> parts = new LinkedHashMap<>();
 
-    /** Leaves out an amount that is unknown or not positive. */
+    /** Adds a part in bytes, unless its amount is unknown or not positive. */
     public MemoryParts add(@Nullable Long amount, String name) {
         if (amount != null && amount > 0) {
             parts.merge(name, amount, Long::sum);
@@ -23,7 +23,7 @@ public final class MemoryParts {
      * Returns a sentence like "Of 8Mi in use: 5Mi anonymous, 3Mi other.", or "" without parts. The kernel updates memory.stat later than
      * memory.current, so the parts can exceed the total. Their sum replaces it then.
      *
-     * @param what follows the total
+     * @param what the words after the total, such as "in use"
      */
     public String sentence(@Nullable Long total, String what) {
         long sum = parts.values().stream().mapToLong(Long::longValue).sum();

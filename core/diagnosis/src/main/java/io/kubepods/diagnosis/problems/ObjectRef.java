@@ -16,7 +16,7 @@ public record ObjectRef(String kind, String namespace, String name) {
         return kind.equals(POD);
     }
 
-    /** The namespace is empty until the API has named a pod. */
+    /** Returns namespace/name, or only the name without a namespace, as for a pod that the API has not named yet. */
     public String path() {
         return namespace.isEmpty() ? name : namespace + "/" + name;
     }

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * One thing that is wrong with a pod. Its title, evidence and suspicion are for people. Code decides by its id, its cause and its steps.
  *
  * @param id the stable name of its kind, as in docs/reference/problems.md
- * @param severity from 1 to 100; 0 for a note, which is no trouble
+ * @param severity from 1 to 100; 0 for a note, which is only a hint
  * @param container null if it concerns the whole pod
- * @param containerId the instance that ended; null for other problems
+ * @param containerId the instance that terminated; null for other problems
  * @param title a few words without the container's name and the time: "throttled by its CPU limit of 200m"
  * @param evidence sentences with the facts
  * @param quoted the sources of the {@link Quote}s in the evidence
@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  * @param fixedBy {@link #OWNER} or {@link #OPERATOR}
  * @param resource {@link #CPU} or {@link #MEMORY} if the container lacks it
  * @param chart the series of the container's history that shows the problem: {@link #MEMORY} or {@link #THROTTLED}
- * @param time when the container or pod ended; null for a problem that lasts now
- * @param count the number of such ends that are known, of which this is the last; 1 for other problems
- * @param before the problems just before the end
- * @param history what alerts need
+ * @param time when the container or pod terminated; null for a problem that lasts now
+ * @param count the number of such terminations that are known, of which this is the last; 1 for other problems
+ * @param before the problems just before the termination
+ * @param history how long the problem has lasted, and what else alerts need
  * @param changed what a rollout has changed. Only the plugin sets this and the following components
  * @param log the lines of the container's log that hold the cause. They may have secrets
- * @param commands for a shell, which apply the fix
+ * @param commands the shell commands that apply the fix
  * @param lookups commands that show more, and change nothing
  */
 public record Problem(
@@ -56,18 +56,18 @@ public record Problem(
         List<String> log,
         List<String> commands,
         List<String> lookups) {
-    /** Who can change the pod's spec or its program. */
+    /** The person who can change the pod's spec or its program. */
     public static final String OWNER = "owner";
 
-    /** Who runs the node. */
+    /** The person who runs the node. */
     public static final String OPERATOR = "operator";
 
-    /** The least severities of the levels above info. */
+    /** The lowest severity of a warning. Problems below it have the level info. */
     public static final int WARNING = 20;
 
     public static final int CRITICAL = 70;
 
-    /** For what lasts while a container runs. Only a cause of that, and a recent end, come before it without being critical. */
+    /** The cap for a running container's problems. Only their cause or a recent termination is a worse warning. */
     public static final int WORST_WARNING = 65;
 
     public static final String CPU = "cpu";
@@ -93,49 +93,50 @@ public record Problem(
 
     /** The values that the fix changes first; empty if none is known. */
     public List<Edit> edits() {
-        return step(Step.Change.class)
+        return findStep(Step.Change.class)
                 .map(Step.Change::edits)
-                .or(() -> step(Raise.class).map(Raise::edits))
+                .or(() -> findStep(Raise.class).map(Raise::edits))
                 .orElse(List.of());
     }
 
     /** The step that asks for more of the resource that the container lacks. */
     public Optional<Raise> raise() {
-        return isNote() || resource == null ? Optional.empty() : step(Raise.class);
+        return isNote() || resource == null ? Optional.empty() : findStep(Raise.class);
     }
 
-    /** False also if the fix first changes something else, such as an option of the runtime. */
+    /** Returns true if the fix has a {@link #raise}, and no other change, such as to an option of the runtime. */
     public boolean raisesFirst() {
-        return raise().isPresent() && step(Step.Change.class).isEmpty();
+        return raise().isPresent() && findStep(Step.Change.class).isEmpty();
     }
 
     /** The option of the runtime to set together with the {@link #raise}. */
     public Optional<Edit> addedOption() {
-        return step(Step.AlsoSet.class).map(Step.AlsoSet::option);
+        return findStep(Step.AlsoSet.class).map(Step.AlsoSet::option);
     }
 
     public boolean hasAction() {
-        return step(Step.Action.class).isPresent();
+        return findStep(Step.Action.class).isPresent();
     }
 
-    private <T extends Step> Optional<T> step(Class<T> type) {
+    private <T extends Step> Optional<T> findStep(Class<T> type) {
         return steps.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
-    /** Replaces its {@link #raise}. */
+    /** Returns a copy with this step instead of its {@link #raise}. */
     public Problem with(Raise raise) {
         return replaceRaise(raise);
     }
 
-    /** Drops an option that was computed for another limit. With a lower one, a percentage would make the heap smaller. */
-    Problem replaceRaise(Step... others) {
-        Optional<String> before = step(Raise.class).flatMap(Raise::ownLimit).map(Edit::to);
-        boolean keepsOption = others[0] instanceof Raise next
-                && (before.isEmpty() || before.equals(next.ownLimit().map(Edit::to)));
+    /** Replaces the {@link Raise} by these steps, and drops a runtime option meant for another limit. */
+    Problem replaceRaise(Step... replacements) {
+        // With a lower limit, an option that is a percentage would make the heap smaller.
+        Optional<String> oldLimit = findStep(Raise.class).flatMap(Raise::ownLimit).map(Edit::to);
+        boolean keepsOption = replacements[0] instanceof Raise next
+                && (oldLimit.isEmpty() || oldLimit.equals(next.ownLimit().map(Edit::to)));
         return toBuilder()
                 .fix(steps.stream()
                         .filter(each -> keepsOption || !(each instanceof Step.AlsoSet))
-                        .flatMap(each -> each instanceof Raise ? Stream.of(others) : Stream.of(each))
+                        .flatMap(each -> each instanceof Raise ? Stream.of(replacements) : Stream.of(each))
                         .toList())
                 .build();
     }
@@ -209,7 +210,7 @@ public record Problem(
             return this;
         }
 
-        /** Rounds up, so that only 0 makes a note. */
+        /** Sets the severity, at most 100. It is rounded up, so that only 0 makes a note. */
         public Builder severity(double value) {
             severity = (int) Math.min(100, Math.ceil(value));
             return this;
@@ -230,12 +231,12 @@ public record Problem(
             return title(title + words);
         }
 
-        /** The old title, which must begin with a verb, becomes evidence. */
+        /** Replaces the title, and keeps the old one as evidence. The old title must begin with a verb. */
         public Builder moreExactTitle(String value) {
             return evidence("It " + title + ".").title(value);
         }
 
-        /** The suspicion becomes evidence. */
+        /** Turns the suspicion into evidence. */
         public Builder proven() {
             return evidence(Objects.toString(suspicion, "")).suspicion(null);
         }
@@ -281,7 +282,7 @@ public record Problem(
             return fix(value, List.of(values));
         }
 
-        /** For the value of a request or limit, use a {@link Raise}. */
+        /** Sets a fix of one step, with its edits. For the value of a request or limit, use a {@link Raise}. */
         public Builder fix(String text, List<Edit> values) {
             if (!values.isEmpty()) {
                 return fix(new Step.Change(text, List.copyOf(values)));
@@ -303,6 +304,7 @@ public record Problem(
             return fix(Stream.concat(Stream.of(step), steps.stream()).toList());
         }
 
+        /** Appends a step to the fix. */
         public Builder then(Step step) {
             return fix(Stream.concat(steps.stream(), Stream.of(step)).toList());
         }
@@ -316,6 +318,7 @@ public record Problem(
             return this;
         }
 
+        /** Sets the resource that the container lacks: {@link Problem#CPU} or {@link Problem#MEMORY}. */
         public Builder lacks(@Nullable String value) {
             resource = value;
             return this;

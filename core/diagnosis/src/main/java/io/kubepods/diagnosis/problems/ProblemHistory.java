@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lasted the time that counts towards its {@link Trigger}; null if the check has no history of its own
  * @param value the seconds of a delay or until a limit is reached, or the number of waiting pods; null for other problems
- * @param mayOpenAlert false if it keeps its alert open, but opens none
+ * @param mayOpenAlert false if the problem keeps its alert open, but opens none
  * @param isRare true if most minutes have no burst, so that a new agent needs long to find the problem again
  * @param quietFor the time since a problem that comes in bursts last happened
  */

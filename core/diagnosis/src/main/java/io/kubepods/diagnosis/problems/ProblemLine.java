@@ -11,38 +11,34 @@ import org.jspecify.annotations.Nullable;
 public final class ProblemLine {
     private ProblemLine() {}
 
-    /** The title, and for an end its age and count: "failed with exit code 1 (3 times, last 2 min ago)". */
+    /** Returns the title. A termination gets its count and age: "could not start (3 times, last 2 min ago)". */
     public static String title(Problem problem, Instant now) {
         Instant time = problem.time();
         if (time == null) {
             return problem.title();
         }
-        // The agent keeps only so many ends of one kind.
+        // The agent keeps only a limited number of terminations of one kind.
         String atLeast = problem.count() < TerminationLog.MAX_OF_CONTAINER ? "" : "at least ";
         String times = problem.count() <= 1 ? "" : atLeast + problem.count() + " times, last ";
         return problem.title() + " (" + times + HumanUnits.ago(time, now) + ")";
     }
 
-    /**
-     * Everything about the problem.
-     *
-     * @param pod namespace/name; "" if it is not known
-     */
+    /** Returns the whole line. {@code pod} is namespace/name, or "" if the pod is not known. */
     public static String of(String pod, Problem problem) {
         return subject(pod, problem) + ": " + of(problem);
     }
 
-    /** A sentence with the titles of other problems. */
+    /** Returns a sentence with the titles of other problems, after the words of {@code lead}. */
     public static String quote(String lead, List<Problem> others) {
         return others.stream().map(Problem::title).distinct().collect(Collectors.joining("; ", lead + " ", "."));
     }
 
-    /** Only the title and the evidence. */
+    /** Returns only the title and the evidence. */
     public static String withoutFix(Problem problem) {
         return (problem.title() + ". " + String.join(" ", problem.evidence())).strip();
     }
 
-    /** Without the pod and the container. */
+    /** Returns the line without the names of the pod and the container. */
     public static String of(Problem problem) {
         String suspicion = suspicion(problem);
         return facts(problem) + (suspicion == null ? "" : " Suspicion: " + suspicion);
@@ -52,7 +48,7 @@ public final class ProblemLine {
         return subject(pod, problem) + ": " + facts(problem);
     }
 
-    /** Includes the fix if the facts prove the cause. */
+    /** Returns the title, the evidence and the earlier problems. Adds the fix if the cause is proven. */
     private static String facts(Problem problem) {
         StringJoiner line = new StringJoiner(" ");
         line.add(problem.title() + ".");

@@ -11,10 +11,10 @@ import java.util.Optional;
  * adds one, and the plugin fits it to the workload.
  *
  * @param setting such as {@code limits.cpu} or {@code spec.resources.limits.cpu}
- * @param edits that of the setting, and those that must rise with it; empty while no value is known
+ * @param edits the setting's edit, and the edits of values that must rise with it; empty while no value is known
  */
 public record Raise(String setting, When when, List<Edit> edits, Source source) implements Step {
-    private static final String OF_POD = "spec.resources.";
+    private static final String POD_PREFIX = "spec.resources.";
 
     /** How the step relates to the steps before it. */
     public enum When {
@@ -25,11 +25,11 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
         IF_NOT_ENOUGH,
         /** Take this step instead of the previous one, which reduces the use. */
         IF_NEEDED,
-        /** It helps only if the program can use more CPUs. Its words also name replicas. */
+        /** The step helps only if the program can use more CPUs. Its words also suggest replicas. */
         IF_MORE_THREADS
     }
 
-    /** Where its values come from. */
+    /** Where the values of the edits come from. */
     public enum Source {
         NONE,
         /** The agent will have advice after ten minutes. */
@@ -51,7 +51,7 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
     }
 
     public static Raise podLimit(Resource resource) {
-        return of(OF_POD + resource.limitName);
+        return of(POD_PREFIX + resource.limitName);
     }
 
     /** Raises the pod's memory limit. If that is the sum of the containers' limits, it has no field, so the step is only advice. */
@@ -65,6 +65,7 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
         return new Raise(setting, value, edits, source);
     }
 
+    /** Returns a copy with these edits. The edit of its own setting comes first. */
     public Raise with(List<Edit> values, Source from) {
         List<Edit> ordered = values.stream()
                 .sorted(Comparator.comparing(each -> !each.field().equals(setting)))
@@ -76,9 +77,9 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
         return setting.endsWith(Problem.CPU) ? Resource.CPU : Resource.MEMORY;
     }
 
-    /** Such as {@code limits.cpu}, also for a setting of the pod. */
+    /** Returns the setting without the prefix of a pod's setting, such as {@code limits.cpu}. */
     public String shortSetting() {
-        return setting.replace(OF_POD, "");
+        return setting.replace(POD_PREFIX, "");
     }
 
     public boolean isLimit() {
@@ -86,7 +87,7 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
     }
 
     public boolean isOfPod() {
-        return setting.startsWith(OF_POD);
+        return setting.startsWith(POD_PREFIX);
     }
 
     /** The new value of the container's limit; empty if the step raises something else, or has no value. */

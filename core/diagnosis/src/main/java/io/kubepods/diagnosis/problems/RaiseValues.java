@@ -41,8 +41,9 @@ public final class RaiseValues {
         return replaceRaise(problem, raise, Fix.estimate(field(problem, raise), spec, workload, isKill));
     }
 
-    /** An OOM kill gets no estimate. If the advice has no value for it, the kill was at an earlier limit. */
+    /** Returns which estimate may stand in for missing advice. */
     private static Advisor.Estimate allowedEstimate(Problem problem, Raise raise) {
+        // An OOM kill gets no estimate. If the advice has no value for it, the kill was at an earlier limit.
         if (!needsEstimate(problem, raise) || problem.id().equals(OomKilled.ID)) {
             return Advisor.Estimate.NONE;
         }
@@ -58,6 +59,7 @@ public final class RaiseValues {
         return new Field(problem.container(), raise.resource(), raise.isLimit(), raise.isOfPod());
     }
 
+    /** Gives the raise its values, or replaces the raise by the reason why no higher value is recommended. */
     private static Problem replaceRaise(Problem problem, Raise raise, Fix fix) {
         return switch (fix.status()) {
             case MEASURED -> addEdits(problem, raise, fix, Raise.Source.ADVICE);
@@ -77,9 +79,9 @@ public final class RaiseValues {
                         fix.settings().stream().map(each -> Edit.setting(null, each.name(), each)),
                         fix.podSettings().stream().map(each -> Edit.setting(null, each.nameInPod(), each)))
                 .toList();
-        Raise valued = raise.with(edits, source);
+        Raise withValues = raise.with(edits, source);
         return fix.leftToRequest() == null
-                ? problem.with(valued)
-                : problem.replaceRaise(valued, new Step.DoesNotFit(raise.resource(), fix.leftToRequest()));
+                ? problem.with(withValues)
+                : problem.replaceRaise(withValues, new Step.DoesNotFit(raise.resource(), fix.leftToRequest()));
     }
 }

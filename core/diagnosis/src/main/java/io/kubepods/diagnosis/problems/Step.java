@@ -24,15 +24,16 @@ public sealed interface Step
     /** A step that leaves the pod's template as it is, or replaces all of it. A fix with one gets no command for its edits. */
     sealed interface Action extends Step {}
 
-    /** @param isHealthy false if it is not known whether that revision worked */
+    /** Rolls back to a revision. {@code isHealthy} is false if it is not known whether that revision worked. */
     record Undo(ObjectRef workload, long revision, boolean isHealthy) implements Action {}
 
-    /** @param text "" if the step only completes the one before */
+    /** Deletes an object. The text is "" if this step only completes the previous one. */
     record Delete(String text, ObjectRef object) implements Action {}
 
     /** Goes back through the tool that manages the workload, which has its own revisions. */
     record Revert(String text) implements Action {}
 
+    /** Changes how a Deployment replaces its pods. */
     record SetStrategy(String text, ObjectRef deployment, Strategy strategy) implements Action {}
 
     enum Strategy {

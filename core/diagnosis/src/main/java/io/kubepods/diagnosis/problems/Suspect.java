@@ -16,22 +16,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An owner or a system service, with what it has used while pods waited. Amounts are millicores or bytes.
+ * A workload or a system service, with what it has used while pods waited. Amounts are millicores or bytes. For
+ * example, two replicas each request 500m, and use 800m during all waits. Their excess is 1600m - 1000m = 600m.
  *
- * @param parts at least one
+ * @param parts the use of each container, or of the service; at least one
  */
 public record Suspect(Resource resource, List<Consumption> parts) {
     /** A batch workload is named if each other one beside it has used less than this share of its amount. */
     private static final double MINOR_SHARE = 0.25;
 
-    /** Has the values to sort by, which take long to compute. */
+    /** A suspect with its cached sort keys, which take long to compute. */
     private record Ranked(Suspect suspect, double excess, String name) {}
 
-    /** Returns the furthest above its requests first. */
+    /** Groups the uses into suspects, and returns them with the largest {@link #excess} first. */
     static List<Suspect> rank(List<Consumption> uses, Resource resource) {
         return uses.stream()
                 .collect(Collectors.groupingBy(
-                        each -> group(each.pod(), each.name()), LinkedHashMap::new, Collectors.toList()))
+                        each -> groupKey(each.pod(), each.name()), LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(parts -> new Suspect(resource, parts))
@@ -41,8 +42,9 @@ public record Suspect(Resource resource, List<Consumption> parts) {
                 .toList();
     }
 
-    /** Each run of batch work may have an owner of its own, so batch pods count together by namespace and container. */
-    private static Object group(@Nullable Pod pod, String name) {
+    /** Returns the key that all uses of one suspect share. The pod is null for a system service. */
+    private static Object groupKey(@Nullable Pod pod, String name) {
+        // Each run of batch work may have an owner of its own, so batch pods are grouped by namespace and container.
         if (pod == null) {
             return name;
         }
@@ -54,17 +56,17 @@ public record Suspect(Resource resource, List<Consumption> parts) {
         return Collections.max(parts, Comparator.comparingDouble(Suspect::used));
     }
 
-    /** Returns null for a service. */
+    /** Returns the owner, or null for a service. Several batch workloads of similar size get one common owner. */
     public @Nullable Owner owner() {
         Consumption largest = largest();
         Pod pod = largest.pod();
         if (pod == null) {
             return null;
         }
-        boolean areSeveral = parts.stream()
+        boolean hasSeveralWorkloads = parts.stream()
                 .anyMatch(each -> each.amount() > MINOR_SHARE * largest.amount()
                         && !requireNonNull(each.pod()).workload().equals(pod.workload()));
-        return areSeveral ? Owner.ofBatchPods(pod.namespace()) : Owner.of(pod);
+        return hasSeveralWorkloads ? Owner.ofBatchPods(pod.namespace()) : Owner.of(pod);
     }
 
     /** NAMESPACE/WORKLOAD, or the path of the service's cgroup. */
@@ -73,9 +75,10 @@ public record Suspect(Resource resource, List<Consumption> parts) {
         return owner == null ? largest().name() : owner.path();
     }
 
+    /** Returns true if the pod belongs to this suspect. A batch pod must also have the suspect's container. */
     public boolean includes(Pod pod) {
         Consumption any = parts.getFirst();
-        return group(pod, any.name()).equals(group(any.pod(), any.name()))
+        return groupKey(pod, any.name()).equals(groupKey(any.pod(), any.name()))
                 && (!pod.isBatch()
                         || pod.info()
                                 .spec()
@@ -96,25 +99,27 @@ public record Suspect(Resource resource, List<Consumption> parts) {
                 .sum();
     }
 
+    /** Returns the amount, weighted by the share of the waits during which the container or service existed. */
     private static double used(Consumption use) {
         return use.presence() * use.amount();
     }
 
     /** The sum of its pods' requests. It takes whole pods, because the containers of a pod share their CPU time. */
     double requested() {
-        Map<String, Double> requests = new HashMap<>();
+        Map<String, Double> requestByPod = new HashMap<>();
         Map<List<String>, Double> presences = new HashMap<>();
         for (Consumption each : parts) {
             Pod pod = each.pod();
             if (pod != null) {
                 double presence = presences.merge(List.of(pod.uid(), each.name()), each.presence(), Double::sum);
                 long request = resource.in(pod.info().resources().requests());
-                requests.merge(pod.uid(), presence * Math.max(0, request), Math::max);
+                requestByPod.merge(pod.uid(), presence * Math.max(0, request), Math::max);
             }
         }
-        return requests.values().stream().mapToDouble(each -> each).sum();
+        return requestByPod.values().stream().mapToDouble(each -> each).sum();
     }
 
+    /** Returns the use above the requests; 0 if there is none. */
     double excess() {
         return Math.max(0, used() - requested());
     }

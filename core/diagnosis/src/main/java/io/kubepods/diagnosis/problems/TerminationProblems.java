@@ -23,90 +23,105 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the records of ends into problems. */
+/**
+ * Turns the records of terminations into problems, whose severity falls with their age. For example, a single crash has
+ * the severity 80. If the container runs again, that is 67 for ten minutes, then 40, and 0 after an hour.
+ */
 public final class TerminationProblems {
-    /** An end has its full severity for this long. */
+    /** The time for which a termination has its full severity. */
     public static final Duration JUST_NOW = Duration.ofMinutes(10);
 
-    private static final Duration LATELY = Duration.ofHours(1);
+    private static final Duration RECENT = Duration.ofHours(1);
 
-    /** An end of at most this severity was planned, and is over when the pod runs again. */
-    private static final int PLANNED = 10;
+    /** The highest severity of a planned termination, which is over as soon as the pod runs again. */
+    private static final int MAX_PLANNED_SEVERITY = 10;
 
     /** Workers that the kernel kills within this time are no loop. */
     public static final Duration TOGETHER = Duration.ofSeconds(1);
 
-    private static final int UNEXPLAINED = 50;
+    private static final int UNEXPLAINED_SEVERITY = 50;
 
     private TerminationProblems() {}
 
-    /** What has become of a container or pod since its end. */
+    /** What has become of a container or pod since its termination. */
     public enum Since {
         DOWN,
-        /** It runs, but is in a crash loop. */
+        /** The container runs, but is in a crash loop. */
         LOOPS,
         RUNS_AGAIN,
-        /** See {@link Recovery}. */
+        /** The cause is gone. See {@link Recovery}. */
         OVER
     }
 
     /**
-     * @param pod the one that had this end; null if the API does not have it
-     * @param runs true if a container that the end concerns runs now
+     * Returns what has become of the container or pod since the termination.
+     *
+     * @param pod the pod that had the termination; null if the API does not have it
+     * @param runs true if a container that the termination concerns runs now
      */
-    public static Since since(Termination end, @Nullable Pod pod, boolean runs, Instant now) {
-        if (end.isOver() != null || (pod != null && Recovery.isOver(end, pod, now))) {
+    public static Since since(Termination termination, @Nullable Pod pod, boolean runs, Instant now) {
+        if (termination.isOver() != null || (pod != null && Recovery.isOver(termination, pod, now))) {
             return Since.OVER;
         }
-        if (end.disruption() != null
-                || (!runs && (pod == null || !(wasRestarted(end, pod) || wasEphemeral(end, pod))))) {
+        if (termination.disruption() != null) {
             return Since.DOWN;
         }
-        return pod != null && isLoop(end, pod) ? Since.LOOPS : Since.RUNS_AGAIN;
+        boolean isUp = runs || (pod != null && (wasRestarted(termination, pod) || wasEphemeral(termination, pod)));
+        if (!isUp) {
+            return Since.DOWN;
+        }
+        return pod != null && isLoop(termination, pod) ? Since.LOOPS : Since.RUNS_AGAIN;
     }
 
-    /** The earlier ends may have no record. */
-    private static boolean isLoop(Termination end, Pod pod) {
-        return end.containers().stream()
+    /** Returns true after a short run and three or more restarts. The earlier terminations may have no record. */
+    private static boolean isLoop(Termination termination, Pod pod) {
+        return termination.containers().stream()
                 .anyMatch(each -> each.ended()
                         && pod.restarts(each.container()) > 2
                         && each.startedAt() != null
-                        && each.startedAt().plus(JUST_NOW).isAfter(end.time()));
+                        && each.startedAt().plus(JUST_NOW).isAfter(termination.time()));
     }
 
-    private static boolean wasEphemeral(Termination end, Pod pod) {
-        return end.containers().stream()
+    private static boolean wasEphemeral(Termination termination, Pod pod) {
+        return termination.containers().stream()
                 .anyMatch(
                         each -> pod.containers().containsKey(each.containerId()) && pod.isEphemeral(each.container()));
     }
 
-    /** If the container is down now, that is for a later end. */
-    private static boolean wasRestarted(Termination end, Pod pod) {
+    /** Returns true if a new instance has started since. If that one is down, a later termination is the reason. */
+    private static boolean wasRestarted(Termination termination, Pod pod) {
         return pod.containers().entrySet().stream()
-                .filter(each -> end.containers().stream()
-                        .noneMatch(ended -> ended.containerId().equals(each.getKey())))
+                .filter(each -> termination.containers().stream()
+                        .noneMatch(terminated -> terminated.containerId().equals(each.getKey())))
                 .map(Map.Entry::getValue)
-                .filter(each -> each.current() && end.concerns(each.name()))
+                .filter(each -> each.current() && termination.concerns(each.name()))
                 .flatMap(each -> Stream.ofNullable(each.startedAt()))
-                .anyMatch(end.time()::isBefore);
+                .anyMatch(termination.time()::isBefore);
     }
 
-    /** Returns the problem of one end, with those from just before it. */
-    public static Problem problem(Termination end) {
-        return problem(end, _ -> {});
+    /** Returns the problem of one termination, which includes the problems from just before it. */
+    public static Problem problem(Termination termination) {
+        return problem(termination, _ -> {});
     }
 
-    /** If a check has a bug, the next one decides. */
-    private static Problem problem(Termination end, Consumer<Bug> onFailure) {
-        TerminatedContainer only = end.disruption() == null && !end.containers().isEmpty()
-                ? end.containers().getFirst()
-                : null;
-        String container = Known.text(end.container());
-        Facts facts = Facts.ofEnd(end, container);
-        Problem.Builder verdict = Problem.titled(
-                        "ended with the cause " + end.cause().label())
-                .id(Terminated.ID)
-                .severity(UNEXPLAINED);
+    private static Problem problem(Termination termination, Consumer<Bug> onFailure) {
+        boolean isOfContainer =
+                termination.disruption() == null && !termination.containers().isEmpty();
+        TerminatedContainer instance = isOfContainer ? termination.containers().getFirst() : null;
+        String container = Known.text(termination.container());
+        Problem problem = firstMatch(termination, Facts.ofTermination(termination, container), onFailure)
+                .container(container, instance == null ? null : instance.containerId())
+                .time(termination.time())
+                .build();
+        Cause cause = problem.cause().is(Cause.Kind.UNKNOWN) ? limitOrExitCode(termination, instance) : problem.cause();
+        List<Problem> before = before(termination, onFailure).stream()
+                .filter(each -> !Catalogue.explains(problem, each))
+                .toList();
+        return Acceptance.apply(problem.toBuilder().cause(cause).before(before).build(), termination.acceptedIds());
+    }
+
+    /** Returns the problem of the first check that matches. If a check has a bug, the next check decides. */
+    private static Problem.Builder firstMatch(Termination termination, Facts facts, Consumer<Bug> onFailure) {
         String failure = "";
         for (Check check : Catalogue.CHECKS) {
             Check.Result result = Catalogue.kind(check).scope() == Check.Scope.END
@@ -114,24 +129,20 @@ public final class TerminationProblems {
                     : Check.Result.FINE;
             Problem found = result.problem();
             if (found != null) {
-                verdict = found.toBuilder().id(check.kind().id());
-                break;
+                return found.toBuilder().id(check.kind().id()).evidence(failure);
             }
-            failure = result.notChecked() == null ? failure : "Not checked: " + result.notChecked() + ".";
+            if (result.notChecked() != null) {
+                failure = "Not checked: " + result.notChecked() + ".";
+            }
         }
-        Problem problem = verdict.evidence(failure)
-                .container(container, only == null ? null : only.containerId())
-                .time(end.time())
-                .build();
-        Cause cause = problem.cause().is(Cause.Kind.UNKNOWN) ? cause(end, only) : problem.cause();
-        List<Problem> before = before(end, onFailure).stream()
-                .filter(each -> !Catalogue.explains(problem, each))
-                .toList();
-        return Acceptance.apply(problem.toBuilder().cause(cause).before(before).build(), end.acceptedIds());
+        return Problem.titled("ended with the cause " + termination.cause().label())
+                .id(Terminated.ID)
+                .severity(UNEXPLAINED_SEVERITY)
+                .evidence(failure);
     }
 
-    private static Cause cause(Termination end, @Nullable TerminatedContainer container) {
-        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
+    private static Cause limitOrExitCode(Termination termination, @Nullable TerminatedContainer container) {
+        OomIncident oom = termination.cause() == TerminationCause.OOM ? termination.oom() : null;
         if (oom != null) {
             return new Cause(
                     Cause.Kind.MEMORY_LIMIT,
@@ -141,50 +152,49 @@ public final class TerminationProblems {
         return exit == null ? Cause.UNKNOWN : new Cause(Cause.Kind.EXIT_CODE, Integer.toString(exit.code()));
     }
 
-    /** Runs the checks on the facts from just before the end. */
-    public static List<Problem> before(Termination end) {
-        return before(end, _ -> {});
+    /** Runs the checks on the facts from just before the termination, and returns their problems. */
+    public static List<Problem> before(Termination termination) {
+        return before(termination, _ -> {});
     }
 
-    private static List<Problem> before(Termination end, Consumer<Bug> onFailure) {
-        Stream<Facts> containers = end.measurements().stream().map(each -> Facts.ofEnd(end, each.container()));
-        return Diagnosis.of(
-                        Stream.concat(Stream.of(Facts.ofEnd(end, null)), containers)
-                                .toList(),
-                        List.of(),
-                        onFailure)
-                .problems();
+    private static List<Problem> before(Termination termination, Consumer<Bug> onFailure) {
+        Stream<Facts> containers =
+                termination.measurements().stream().map(each -> Facts.ofTermination(termination, each.container()));
+        Facts pod = Facts.ofTermination(termination, /* container= */ null);
+        List<Facts> all = Stream.concat(Stream.of(pod), containers).toList();
+        return Diagnosis.of(all, List.of(), onFailure).problems();
     }
 
     /**
-     * A termination with its verdict.
+     * A termination with its problem.
      *
-     * @param problem as it was at the time of the termination
-     * @param severity now. It falls with the age
+     * @param problem the problem with its full severity, as at the time of the termination
+     * @param severity the current severity, which falls with the age
      */
     public record Judged(Termination end, Problem problem, double severity) {}
 
-    /** @param ends of one pod, the newest first */
+    /** Returns the problem and the current severity of each termination. Pass those of one pod, the newest first. */
     public static List<Judged> judge(
-            List<Termination> ends, Instant now, Function<Termination, Since> since, Consumer<Bug> onFailure) {
+            List<Termination> terminations, Instant now, Function<Termination, Since> since, Consumer<Bug> onFailure) {
         List<Judged> all = new ArrayList<>();
-        for (Termination end : ends) {
-            Problem problem = problem(end, onFailure);
-            Since state = since.apply(end);
-            if (state == Since.RUNS_AGAIN && isRepeated(end, problem, ends)) {
+        for (Termination termination : terminations) {
+            Problem problem = problem(termination, onFailure);
+            Since state = since.apply(termination);
+            if (state == Since.RUNS_AGAIN && isRepeated(termination, problem, terminations)) {
                 state = Since.LOOPS;
             }
-            all.add(new Judged(end, problem, aged(problem.severity(), Duration.between(end.time(), now), state)));
+            Duration age = Duration.between(termination.time(), now);
+            all.add(new Judged(termination, problem, severityAtAge(problem.severity(), age, state)));
         }
         return all;
     }
 
-    /** Returns one problem for each kind of end, with a count. */
-    public static List<Problem> summarize(List<Judged> ends) {
+    /** Returns one problem for each kind of termination, with a count and the highest current severity. */
+    public static List<Problem> summarize(List<Judged> terminations) {
         Map<List<?>, Problem> byKind = new LinkedHashMap<>();
-        for (Judged each : ends) {
+        for (Judged each : terminations) {
             byKind.merge(
-                    kindOf(each.end, each.problem),
+                    groupKey(each.end, each.problem),
                     each.problem.toBuilder().severity(each.severity).build(),
                     (last, earlier) -> last.toBuilder()
                             .severity(Math.max(last.severity(), earlier.severity()))
@@ -194,36 +204,37 @@ public final class TerminationProblems {
         return List.copyOf(byKind.values());
     }
 
-    /** A program that waits for its database often fails twice. */
-    private static boolean isRepeated(Termination end, Problem problem, List<Termination> all) {
-        long earlier = all.stream()
-                .filter(other -> other.cause() == end.cause()
-                        && !other.time().plus(TOGETHER).isAfter(end.time())
-                        && other.time().plus(LATELY).isAfter(end.time()))
+    /** Returns true if the hour before had a termination with the same cause. A program's own exit needs two. */
+    private static boolean isRepeated(Termination termination, Problem problem, List<Termination> all) {
+        // A program that waits for its database often fails twice.
+        long earlierCount = all.stream()
+                .filter(other -> other.cause() == termination.cause()
+                        && !other.time().plus(TOGETHER).isAfter(termination.time())
+                        && other.time().plus(RECENT).isAfter(termination.time()))
                 .count();
         boolean isOwnExit =
-                end.cause() == TerminationCause.ERROR || problem.id().equals(Exited.ID);
-        return earlier > (isOwnExit ? 1 : 0);
+                termination.cause() == TerminationCause.ERROR || problem.id().equals(Exited.ID);
+        return earlierCount > (isOwnExit ? 1 : 0);
     }
 
-    private static List<?> kindOf(Termination end, Problem problem) {
-        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
-        List<Integer> codes = end.containers().stream()
+    private static List<?> groupKey(Termination termination, Problem problem) {
+        OomIncident oom = termination.cause() == TerminationCause.OOM ? termination.oom() : null;
+        List<Integer> codes = termination.containers().stream()
                 .flatMap(each -> Stream.ofNullable(each.exit()))
                 .map(ContainerExit::code)
                 .toList();
         return Arrays.asList(problem.id(), problem.container(), oom == null ? codes : problem.cause());
     }
 
-    private static double aged(int severity, Duration age, Since since) {
-        boolean isOver = severity <= PLANNED || age.compareTo(LATELY) >= 0;
+    private static double severityAtAge(int severity, Duration age, Since since) {
+        boolean isOver = severity <= MAX_PLANNED_SEVERITY || age.compareTo(RECENT) >= 0;
         if (since == Since.OVER || (since != Since.DOWN && isOver)) {
             return 0;
         }
         if (age.compareTo(JUST_NOW) >= 0) {
             return severity / 2.0;
         }
-        // A single end is a warning if the container runs again. It still comes before all other warnings.
+        // A single termination is a warning if the container runs again. It still comes before all other warnings.
         return since == Since.RUNS_AGAIN && severity >= Problem.CRITICAL
                 ? Problem.CRITICAL - 1 - (100 - severity) / 10.0
                 : severity;

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
  * When a kind of problem opens an alert.
  *
  * @param duration how long the problem must have lasted. For terminations, the time between the first and the latest one
- * @param terminations how many there must have been; 0 for a problem that lasts
+ * @param terminations how many terminations there must have been; 0 for a problem that lasts
  * @param counts chooses the terminations that count
  */
 public record Trigger(
@@ -19,12 +19,12 @@ public record Trigger(
 
     public static final Trigger STAYS_DOWN = afterMinutes(Alert.POD_DOWN, 15).fromSeverity(Problem.CRITICAL);
 
-    /** For a problem that has been a warning for so many minutes. */
+    /** Returns a trigger that opens the alert once the problem has been a warning for this many minutes. */
     public static Trigger afterMinutes(Alert alert, int minutes) {
         return new Trigger(alert, Problem.WARNING, Duration.ofMinutes(minutes), 0, _ -> true);
     }
 
-    /** For the first termination, the second one, and so on. */
+    /** Returns a trigger that opens the alert at the termination with this number, counted from 1. */
     public static Trigger at(Alert alert, int termination) {
         return new Trigger(alert, Problem.WARNING, Duration.ZERO, termination, _ -> true);
     }
