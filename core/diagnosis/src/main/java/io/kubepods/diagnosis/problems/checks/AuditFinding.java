@@ -6,11 +6,11 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.measure.audit.Finding;
 
-/** Reports one {@link Finding} of the audit. Those in the spec are notes, because they may be meant. */
+/** Reports one {@link Finding} of the audit. Findings in the spec are only notes, because they may be intended. */
 public record AuditFinding(Finding finding) implements Check {
-    private static final int IN_KERNEL = 5;
+    private static final int KERNEL_SEVERITY = 5;
 
-    /** @param details for docs/reference/problems.md */
+    /** The severity and the texts of a finding. Only docs/reference/problems.md shows the details. */
     private record Words(int severity, String title, String evidence, String fix, String details) {}
 
     @Override
@@ -84,28 +84,28 @@ public record AuditFinding(Finding finding) implements Check {
                         "If the pods use what their limits allow, the kernel kills the containers with the lowest requests.");
             case OOM_GROUP_RESET ->
                 new Words(
-                        IN_KERNEL,
+                        KERNEL_SEVERITY,
                         "memory.oom.group was reset",
                         "memory.oom.group is 0, but the kubelet had set it to 1. Now an OOM kills one process and leaves the others of the container running.",
                         "Restart the pod. Until the container runtime is updated, do not run systemctl daemon-reload on nodes with pods.",
                         "systemctl daemon-reload resets the file if the runtime wrote it without telling systemd (runc up to 1.5.1). It is reported only if the agent is sure that the file was 1.");
             case STALE_MEMORY_QOS ->
                 new Words(
-                        IN_KERNEL,
+                        KERNEL_SEVERITY,
                         "still has values from MemoryQoS",
                         "MemoryQoS is now switched off in the kubelet, but memory.high, memory.low or memory.min is still set.",
                         "Restart the pod.",
                         "The kernel still slows the container down at memory.high. This check needs `--kubelet.config`.");
             case MEMORY_PROTECTION_BROKEN ->
                 new Words(
-                        IN_KERNEL,
+                        KERNEL_SEVERITY,
                         "its memory protection is broken",
                         "memory.min or memory.low has no full effect, because a parent cgroup has a lower value.",
                         "Give the cgroups above it at least the same protection.",
                         "In Kubernetes 1.36, kubepods has no memory.low. In kind, the pods are below a cgroup without any protection.");
             case MEMORY_MIN_EQUALS_MAX ->
                 new Words(
-                        IN_KERNEL,
+                        KERNEL_SEVERITY,
                         "its page cache cannot be reclaimed",
                         "memory.min equals memory.max, and page cache fills at least half of the limit.",
                         "Set the memory limit above the request.",

@@ -10,6 +10,7 @@ import io.kubepods.diagnosis.problems.Trigger;
 import io.kubepods.model.kubelet.Resize;
 import java.util.List;
 
+/** Reports cgroup files whose values differ from the pod's spec. */
 public final class Drift implements Check {
     @Override
     public Kind kind() {
@@ -27,17 +28,17 @@ public final class Drift implements Check {
         if (!facts.spec().isKnown()) {
             return Result.unknown("the spec", "the agent does not have it");
         }
-        List<Facts.Difference> all = facts.files().differences();
+        List<Facts.Difference> differences = facts.files().differences();
         List<Facts.Difference> confirmed =
-                all.stream().filter(Facts.Difference::isConfirmed).toList();
-        List<Facts.Difference> doubtful =
-                all.stream().filter(Facts.Difference::mayBeIntended).toList();
-        if (confirmed.isEmpty() && !doubtful.isEmpty()) {
-            return Result.of(describe(facts, doubtful)
+                differences.stream().filter(Facts.Difference::isConfirmed).toList();
+        List<Facts.Difference> maybeIntended =
+                differences.stream().filter(Facts.Difference::mayBeIntended).toList();
+        if (confirmed.isEmpty() && !maybeIntended.isEmpty()) {
+            return Result.of(describe(facts, maybeIntended)
                     .evidence("The kubelet is newer than this agent knows, so this may be intended."));
         }
         if (confirmed.isEmpty()) {
-            return all.isEmpty()
+            return differences.isEmpty()
                     ? Result.FINE
                     : Result.unknown("the kernel's files", "they differ from the spec, but may be changing");
         }

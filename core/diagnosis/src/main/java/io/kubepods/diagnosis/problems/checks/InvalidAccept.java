@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.kubelet.Pod;
 import java.util.List;
 
+/** Reports unknown names in the annotation with which a pod accepts problems. */
 public final class InvalidAccept implements Check {
     public static final String ID = "invalid_accept";
 

@@ -6,10 +6,11 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.kubelet.Pod;
 import java.util.List;
 
+/** Reports an annotation that sets an invalid threshold for an alert. */
 public final class InvalidThreshold implements Check {
     private static final String FIX = "Correct the annotation in the pod's template.";
 
-    /** The mildest problem. A note would not show in the dashboards. */
+    /** The lowest severity of a problem. A note would not show in the dashboards. */
     static final int SEVERITY = 1;
 
     @Override

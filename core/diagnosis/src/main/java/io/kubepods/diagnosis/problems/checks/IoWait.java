@@ -14,12 +14,12 @@ import io.kubepods.measure.node.Measurements;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The kernel does not say which disk a task waits for. So if NFS is slow, this may wrongly blame a local disk. */
+/** Reports a container whose tasks all wait for I/O, and names who keeps its disk busy. */
 public final class IoWait implements Check {
     public static final Result NO_PRESSURE =
             Result.unknown("waits for CPU, memory and I/O", "the kernel has no pressure files");
 
-    private static final double MUCH = 0.1;
+    private static final double MIN_WAIT_SHARE = 0.1;
 
     @Override
     public Kind kind() {
@@ -41,6 +41,7 @@ public final class IoWait implements Check {
             return Result.FINE;
         }
         String waited = "waited " + percent(share) + " of the time for I/O";
+        // The kernel does not say which disk a task waits for. So if NFS is slow, this may wrongly blame a local disk.
         Host.BusyDisk disk = facts.measured().onHost().disk();
         Problem.Builder problem = Problem.titled(waited).severity(50 * share);
         if (disk == null) {
@@ -59,10 +60,10 @@ public final class IoWait implements Check {
     }
 
     public static boolean waits(Measurements measured) {
-        return measured.ioWait() != null && measured.ioWait() >= MUCH;
+        return measured.ioWait() != null && measured.ioWait() >= MIN_WAIT_SHARE;
     }
 
-    /** "ml/backup writes 80Mi a second in 160 requests. The disk was busy 98 % of the time." */
+    /** Describes the load: "ml/backup writes 80Mi a second, in 160 requests. The disk was busy 98 % of the time." */
     public static String traffic(Host.BusyDisk disk) {
         List<String> amounts = new ArrayList<>();
         if (disk.readBytes() >= disk.writtenBytes() / 100) {

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 
+/** Reports attempts to connect that the kernel dropped, because the program's listen queue was full. */
 public final class ListenOverflows implements Check {
     @Override
     public Kind kind() {

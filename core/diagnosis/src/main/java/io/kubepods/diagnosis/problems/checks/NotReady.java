@@ -9,6 +9,7 @@ import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.model.kubelet.Unready;
 import java.time.Duration;
 
+/** Reports a running container, or a readiness gate, that keeps its pod from being ready for too long. */
 public final class NotReady implements Check {
     public static final String ID = "not_ready";
     public static final int SEVERITY = 60;

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+/** Reports a container of the spec that should run, but does not. */
 public final class NotRunning implements Check {
     public static final String ID = "not_running";
 
@@ -42,9 +43,10 @@ public final class NotRunning implements Check {
     @Override
     public Result run(Facts facts) {
         Unready unready = facts.overdue();
+        // The wait for a restart is left to the termination's own problem, unless the owner may have accepted that.
         if (unready != null
                 && unready.waiting() != null
-                && (!unready.waitsAfterEnd() || hidesEnds(facts.pod()))
+                && (!unready.waitsAfterEnd() || acceptsTerminations(facts.pod()))
                 && !facts.isRunning()) {
             String waited = duration(Duration.between(unready.since(), facts.time()));
             return Result.of(Problem.titled("not started for " + waited + ": " + unready.waiting())
@@ -64,8 +66,8 @@ public final class NotRunning implements Check {
         return Result.of(Problem.titled("not running").fix(FIX));
     }
 
-    /** An owner who accepts a kind of end has not accepted that the pod is down. */
-    private static boolean hidesEnds(@Nullable Pod pod) {
+    /** Returns true if the owner accepts a kind of termination. That does not accept that the pod is down. */
+    private static boolean acceptsTerminations(@Nullable Pod pod) {
         return pod != null && Acceptance.includesEnd(pod.accepted());
     }
 }

@@ -6,6 +6,7 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.model.kubelet.Resize;
 
+/** Reports an in-place resize that the kubelet has rejected for good. */
 public final class ResizeInfeasible implements Check {
     public static final String ID = "resize_infeasible";
 

@@ -7,6 +7,7 @@ import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.model.kubelet.Pod;
 import java.util.Objects;
 
+/** Adds a note for a container that was restarted. A known termination replaces this note. */
 public final class Restarted implements Check {
     public static final String ID = "restarted";
 

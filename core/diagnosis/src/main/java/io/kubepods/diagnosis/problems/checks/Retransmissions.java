@@ -7,9 +7,10 @@ import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 
+/** Reports a pod that has to send many of its TCP segments again. */
 public final class Retransmissions implements Check {
-    private static final long MANY_SEGMENTS = 1_000;
-    private static final double MUCH_LOSS = 0.02;
+    private static final long MIN_RESENT_SEGMENTS = 1_000;
+    private static final double MIN_RESENT_SHARE = 0.02;
 
     @Override
     public Kind kind() {
@@ -25,7 +26,7 @@ public final class Retransmissions implements Check {
     public Result run(Facts facts) {
         Long sent = facts.network().sentSegments();
         Long resent = facts.network().resentSegments();
-        if (sent == null || resent == null || resent < MANY_SEGMENTS || resent < MUCH_LOSS * sent) {
+        if (sent == null || resent == null || resent < MIN_RESENT_SEGMENTS || resent < MIN_RESENT_SHARE * sent) {
             return Result.FINE;
         }
         return Result.of(Problem.titled(

@@ -1,4 +1,4 @@
-/** One class for each kind of problem. Those about CPU, memory and ends have their own packages. */
+/** One class for each kind of problem. The text in a check's {@code kind()} gives its exact conditions. */
 @NullMarked
 package io.kubepods.diagnosis.problems.checks;
 
