@@ -19,68 +19,69 @@ import io.kubepods.measure.throttling.DelayEstimator;
 import java.util.List;
 import java.util.Objects;
 
-/** The title and the severity of all kinds of throttling. Both come from the delay that one CPU limit causes. */
+/**
+ * Computes the title and the severity of throttling from the delay that one CPU limit causes. For example, a single
+ * delay of 0.4 s has the severity 15 * 0.4 = 6. If the delay keeps returning, it is a warning with the severity 30.
+ */
 final class LimitDelay {
-    /** The first and the latest delay must be this far apart. A batch of a few minutes is no reason for a message. */
+    /** Alerts if the first and the latest delay are nine minutes apart. A shorter batch needs no message. */
     static final Trigger TRIGGER = Trigger.afterMinutes(Alert.THROTTLED, 9);
 
     /** The highest severity of a delay that is no warning. It leaves one step free, so that a problem that causes the delay can rank above it. */
-    private static final int WORST_INFO = Problem.WARNING - 2;
+    private static final int MAX_INFO_SEVERITY = Problem.WARNING - 2;
 
     /** The severity of a delay of one second, which is a probe's default timeout. From this severity on, a problem can explain a failed probe. */
     private static final int SEVERITY_OF_SECOND = 15;
 
     /** A Job has a problem only if the limit makes its whole run longer by this factor. No client waits for its single steps. */
-    private static final double SLOW_JOB = 1.25;
+    private static final double MIN_JOB_SLOWDOWN = 1.25;
 
     private final Facts facts;
-    private final Measurements.Throttling limit;
+    private final Measurements.Throttling throttling;
     private final String owner;
     private final Delay delay;
-    private final double threshold;
+    private final double thresholdSeconds;
     private final RecurringDelay recurring;
 
-    /** @param owner "its" or "the pod's" */
-    LimitDelay(Facts facts, Measurements.Throttling limit, String owner) {
+    /** Takes the throttling by one limit. {@code owner} says whose limit that is: "its" or "the pod's". */
+    LimitDelay(Facts facts, Measurements.Throttling throttling, String owner) {
         this.facts = facts;
-        this.limit = limit;
+        this.throttling = throttling;
         this.owner = owner;
-        delay = limit.delayOrUnknown();
-        threshold = facts.thresholds().delay().toMillis() / 1e3;
-        recurring = new RecurringDelay(facts, delay, threshold);
+        delay = throttling.delayOrUnknown();
+        thresholdSeconds = facts.thresholds().delay().toMillis() / 1e3;
+        recurring = new RecurringDelay(facts, delay, thresholdSeconds);
     }
 
+    /** Returns true if the delay keeps returning. A Job must also take at least 25 % longer. */
     boolean isWarning() {
-        return recurring.exists() && (!isJob() || slowdown() >= SLOW_JOB);
+        return recurring.exists() && (!isJob() || slowdown() >= MIN_JOB_SLOWDOWN);
     }
 
     /** Removes the fix if the delay is known to be below the threshold. */
     Problem.Builder withoutNeedlessFix(Problem.Builder problem) {
-        boolean isHarmless = hasDelayInTitle() && seconds() < threshold && !isJob();
+        boolean isHarmless = hasDelayInTitle() && delaySeconds() < thresholdSeconds && !isJob();
         return isHarmless ? problem.fix(List.of()).lacks(null) : problem;
     }
 
     /** True if the limit only slows the catching up after a wait for neighbours. A higher limit would hardly help. */
     boolean onlyFollowsNeighbours() {
-        Delay byOthers = facts.measured().cpu().contentionDelay();
+        Delay byNeighbours = facts.measured().cpu().contentionDelay();
+        double minDelaySeconds = ContentionDelay.threshold(facts.thresholds().delay());
         return facts.end() == null
                 && !isJob()
                 && !isWarning()
                 && !delay.isAtLimit()
-                && byOthers != null
-                && new RecurringDelay(
-                                facts,
-                                byOthers,
-                                ContentionDelay.threshold(facts.thresholds().delay()))
-                        .exists();
+                && byNeighbours != null
+                && new RecurringDelay(facts, byNeighbours, minDelaySeconds).exists();
     }
 
     /** Returns true if the container stays at this limit, now or for long stretches. The delay is then not known. */
     boolean staysAtLimit() {
-        return seconds() >= DelayEstimator.AT_LIMIT_SECONDS;
+        return delaySeconds() >= DelayEstimator.AT_LIMIT_SECONDS;
     }
 
-    /** Returns true if the container {@link #staysAtLimit}, although it is not meant to. */
+    /** Returns true if the container {@link #staysAtLimit} and is a server, whose work may then queue. */
     boolean isOverloaded() {
         return staysAtLimit()
                 && Clients.canOverload(facts.pod(), facts.measured().container());
@@ -88,7 +89,7 @@ final class LimitDelay {
 
     /** Returns the condition for a higher limit. Any program can use one core. Beyond that, Go sizes its threads by the limit, but Node.js has only one. */
     Raise.When whenToRaise() {
-        boolean mayLackThreads = isOverloaded() && Objects.requireNonNullElse(limit.limitCores(), 0.0) >= 1;
+        boolean mayLackThreads = isOverloaded() && Objects.requireNonNullElse(throttling.limitCores(), 0.0) >= 1;
         return mayLackThreads ? Raise.When.IF_MORE_THREADS : Raise.When.NOW;
     }
 
@@ -96,41 +97,43 @@ final class LimitDelay {
         return RecurringDelay.isJob(facts);
     }
 
+    /** Returns the factor by which the limit makes a run longer: 2 if the container is stopped half of the time. */
     private double slowdown() {
         return 1 / (1 - delay.pausedShare());
     }
 
     /** The delay to report; 0 if it is unknown. Between rare bursts it is an earlier one, because the last minute has none. */
-    private double seconds() {
+    private double delaySeconds() {
         if (delay.isAtLimit()) {
             return DelayEstimator.AT_LIMIT_SECONDS;
         }
         return isWarning() ? recurring.seconds() : Objects.requireNonNullElse(delay.seconds(), 0.0);
     }
 
+    /** Returns the severity by the delay. If no delay is known, the throttle ratio decides. */
     double severity() {
-        double byShare = Math.min(Problem.WORST_WARNING, 70 * Throttled.share(limit));
+        double byRatio = Math.min(Problem.WORST_WARNING, 70 * Throttled.throttleRatio(throttling));
         if (isWarning()) {
-            return recurring.severity(seconds());
+            return recurring.severity(delaySeconds());
         }
         if (facts.end() != null) {
-            return isOverloaded() ? Problem.WORST_WARNING : Math.max(1, byShare);
+            return isOverloaded() ? Problem.WORST_WARNING : Math.max(1, byRatio);
         }
-        return Math.clamp(seconds() > 0 ? SEVERITY_OF_SECOND * seconds() : byShare, 1, WORST_INFO);
+        return Math.clamp(delaySeconds() > 0 ? SEVERITY_OF_SECOND * delaySeconds() : byRatio, 1, MAX_INFO_SEVERITY);
     }
 
-    /** "its CPU limit of 200m" */
+    /** Returns the words for the limit: "its CPU limit of 200m". */
     String name() {
-        return owner + " CPU limit" + (limit.limitCores() == null ? "" : " of " + cores(limit.limitCores()));
+        return owner + " CPU limit" + (throttling.limitCores() == null ? "" : " of " + cores(throttling.limitCores()));
     }
 
-    /** @param how "in bursts", for a title without a known delay */
+    /** Returns the title. {@code how}, such as "in bursts", is used only if no delay is known. */
     String title(String how) {
         if (!hasDelayInTitle()) {
             return "throttled " + how + " by " + name();
         }
         if (isJob()) {
-            return name() + " makes it run about " + longer();
+            return name() + " makes it run about " + slowdownText();
         }
         if (isOverloaded()) {
             return "overloaded at " + name() + (delay.isAtLimit() ? "" : " for long stretches");
@@ -138,29 +141,30 @@ final class LimitDelay {
         if (staysAtLimit()) {
             return (delay.isAtLimit() ? "always at " : "for long stretches at ") + name();
         }
-        return name() + " delays work by up to about " + HumanUnits.delay(Delay.roundUp(seconds()));
+        return name() + " delays work by up to about " + HumanUnits.delay(Delay.roundUp(delaySeconds()));
     }
 
     boolean hasDelayInTitle() {
-        return seconds() > 0;
+        return delaySeconds() > 0;
     }
 
     /** Returns the history for the alert. Its value is 0 if the container {@link #staysAtLimit}. */
     private ProblemHistory history() {
         return new ProblemHistory(
                 recurring.lasted(),
-                staysAtLimit() ? 0 : Math.round(100 * seconds()) / 100.0,
+                staysAtLimit() ? 0 : Math.round(100 * delaySeconds()) / 100.0,
                 true,
                 recurring.isRare(),
                 recurring.quietFor());
     }
 
-    private String longer() {
+    private String slowdownText() {
         return slowdown() < 2
                 ? percent(Math.max(0.01, slowdown() - 1)) + " longer"
                 : HumanUnits.twoDigits(slowdown()) + " times as long";
     }
 
+    /** Returns the problem without a fix. See {@link #title} for {@code how}. */
     Problem.Builder problem(String how) {
         Problem.Builder problem = Problem.titled(title(how))
                 .severity(severity())
@@ -177,8 +181,8 @@ final class LimitDelay {
     }
 
     private String whyNoAlert() {
-        return facts.end() == null && seconds() < threshold
-                ? "An alert needs a delay of " + HumanUnits.delay(threshold) + "."
+        return facts.end() == null && delaySeconds() < thresholdSeconds
+                ? "An alert needs a delay of " + HumanUnits.delay(thresholdSeconds) + "."
                 : "";
     }
 }

@@ -1,4 +1,8 @@
-/** Checks for a lack of CPU. */
+/**
+ * Checks for a lack of CPU. {@code io.kubepods.measure.throttling} defines delay, period and neighbour. A container is
+ * <em>at its limit</em> if its use equals the limit. It is <em>overloaded</em> if it is also a server, whose work may
+ * queue.
+ */
 @NullMarked
 package io.kubepods.diagnosis.problems.checks.cpu;
 
