@@ -4,6 +4,7 @@ import io.kubepods.diagnosis.problems.Check;
 import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 
+/** Reports containers outside their pod's cgroup, because the kubelet and the runtime use different cgroup drivers. */
 public final class CgroupDrivers implements Check {
     public static final String CAUSE = "the cgroup drivers of the kubelet and the container runtime differ";
     public static final String FIX =

@@ -19,11 +19,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A workload that accepts this problem is not named as the cause of the node's alert, because it may serve clients. See {@link Blame#cause}. */
+/**
+ * Reports a pod whose workload is the culprit while other pods wait for CPUs. A workload that accepts this problem may
+ * serve clients, so the node's alert does not name it as the cause. See {@link Blame#cause}.
+ */
 public final class CpuHog implements Check {
     public static final String ID = Blame.CPU_HOG;
 
-    private static final Duration START = Duration.ofMinutes(1);
+    private static final Duration STARTUP = Duration.ofMinutes(1);
 
     @Override
     public Kind kind() {
@@ -62,9 +65,9 @@ public final class CpuHog implements Check {
 
     /** True after the container's first minute, because many programs need much more CPU for their start. A container that the status does not show yet has just started. */
     private static boolean isPastItsStart(Facts facts, String container) {
-        Instant since = facts.time().minus(START);
+        Instant latestStart = facts.time().minus(STARTUP);
         return requireNonNull(facts.pod()).containers().values().stream()
                 .filter(each -> each.name().equals(container) && each.current() && each.exit() == null)
-                .anyMatch(each -> each.startedAt() == null || !each.startedAt().isAfter(since));
+                .anyMatch(each -> each.startedAt() == null || !each.startedAt().isAfter(latestStart));
     }
 }

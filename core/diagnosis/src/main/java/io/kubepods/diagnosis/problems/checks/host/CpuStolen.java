@@ -17,9 +17,9 @@ import io.kubepods.measure.node.Measurements;
 import java.util.Set;
 
 /**
- * A task counts as running while its CPU is stolen, so a container can be slow without any pressure.
- *
- * <p>Steal time comes from /proc/stat. Some hypervisors do not report it.
+ * Reports a container that is slow because the hypervisor takes CPU time from the node. This steal time comes from
+ * /proc/stat, and some hypervisors do not report it. A task counts as running while its CPU is stolen, so a container
+ * can be slow without any pressure.
  */
 public final class CpuStolen implements Check {
     private static final String ID = "cpu_stolen";
@@ -72,7 +72,7 @@ public final class CpuStolen implements Check {
                 .lacks(Problem.CPU));
     }
 
-    /** True for this problem, and for an end that it came before. No request or limit helps then. */
+    /** True if steal time is this problem, or the worst one before this termination. No request or limit helps. */
     public static boolean isCauseOf(Problem problem) {
         return problem.id().equals(ID) || problem.before().stream().limit(1).anyMatch(CpuStolen::isCauseOf);
     }

@@ -10,6 +10,7 @@ import io.kubepods.measure.node.Measurements;
 import java.util.List;
 import java.util.stream.Stream;
 
+/** Reports a pod that keeps a disk busy while other pods wait for that disk. */
 public final class DiskHog implements Check {
     private static final String FIX =
             "Let it read and write less or more slowly, or give it a disk of its own. Kubernetes has no limit for disk I/O.";
@@ -36,7 +37,7 @@ public final class DiskHog implements Check {
             return Result.FINE;
         }
         List<String> victims = facts.neighbours().stream()
-                .filter(pod -> pod.running().stream().anyMatch(each -> waitsFor(each, disk.user())))
+                .filter(pod -> pod.running().stream().anyMatch(each -> waitsForDiskOf(each, disk.user())))
                 .map(Facts.Neighbour::pod)
                 .toList();
         if (victims.isEmpty()) {
@@ -49,7 +50,7 @@ public final class DiskHog implements Check {
                 .fix(FIX));
     }
 
-    private static boolean waitsFor(Measurements other, String user) {
+    private static boolean waitsForDiskOf(Measurements other, String user) {
         Host.BusyDisk disk = other.onHost().disk();
         return IoWait.waits(other) && disk != null && disk.user().equals(user);
     }

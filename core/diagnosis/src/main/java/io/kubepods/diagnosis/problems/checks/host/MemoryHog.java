@@ -20,13 +20,14 @@ import io.kubepods.model.kubelet.PodResources;
 import java.util.List;
 import java.util.Objects;
 
+/** Reports a pod that holds far more memory than it requests, while other pods wait, are evicted or are killed. */
 public final class MemoryHog implements Check {
     public static final String ID = Blame.MEMORY_HOG;
 
     private static final long MIN_EXCESS_BYTES = 32 << 20;
 
     /** The excess must be at least this share of the memory that all pods may use. */
-    private static final double MIN_SHARE = 0.05;
+    private static final double MIN_EXCESS_SHARE = 0.05;
 
     private static final String FIX =
             "Raise its requests.memory to what it uses, so that the scheduler leaves room for it,"
@@ -52,32 +53,33 @@ public final class MemoryHog implements Check {
         if (pod == null || !facts.spec().isKnown() || workingSet == null) {
             return Result.FINE;
         }
-        long held = workingSet - requireNonNullElse(facts.podCgroup().activeFileBytes(), 0L);
+        long heldBytes = workingSet - requireNonNullElse(facts.podCgroup().activeFileBytes(), 0L);
         long request = Math.max(0, PodResources.of(facts.spec()).requests().memoryBytes());
+        // The recent evictions and OOM kills of other pods that this pod has caused.
         List<Termination> caused = facts.node().shortages().stream()
-                .filter(end -> end.time().isAfter(facts.time().minus(TerminationProblems.JUST_NOW)))
-                .filter(end -> !end.podUid().equals(pod.uid()) && isCausedBy(end, pod))
+                .filter(each -> each.time().isAfter(facts.time().minus(TerminationProblems.JUST_NOW)))
+                .filter(each -> !each.podUid().equals(pod.uid()) && isCausedBy(each, pod))
                 .toList();
         Blame blame = facts.node().memoryBlame();
         if (blame != null && blame.blames(pod)) {
-            return Result.of(makesOthersWait(
-                    holds(held, request, caused), blame, facts.node().memoryWords()));
+            return Result.of(addWaitingPods(
+                    holdsTooMuch(heldBytes, request, caused), blame, facts.node().memoryWords()));
         }
-        if (!isFarAbove(held, request, facts.node())) {
-            return hasFreed(facts, workingSet, request, caused);
+        if (!isFarAbove(heldBytes, request, facts.node())) {
+            return checkEarlierPeak(facts, workingSet, request, caused);
         }
-        return caused.isEmpty() ? Result.FINE : Result.of(holds(held, request, caused));
+        return caused.isEmpty() ? Result.FINE : Result.of(holdsTooMuch(heldBytes, request, caused));
     }
 
-    private static Problem.Builder holds(long held, long request, List<Termination> caused) {
+    private static Problem.Builder holdsTooMuch(long heldBytes, long request, List<Termination> caused) {
         return Problem.titled("holds far more memory than it requests, and other pods lack it")
                 .severity(caused.isEmpty() ? 20 : 30)
-                .evidence("It holds " + withRequest(held, request))
-                .evidence(victims(caused))
+                .evidence("It holds " + withRequest(heldBytes, request))
+                .evidence(victimSentence(caused))
                 .fix(FIX);
     }
 
-    private static Problem.Builder makesOthersWait(Problem.Builder problem, Blame blame, BlameWords words) {
+    private static Problem.Builder addWaitingPods(Problem.Builder problem, Blame blame, BlameWords words) {
         problem.evidence("Short of memory: " + words.waiting() + ".");
         List<Edit> edits = blame.edits();
         return edits.isEmpty()
@@ -89,21 +91,21 @@ public final class MemoryHog implements Check {
                         edits);
     }
 
-    private static Result hasFreed(Facts facts, long workingSet, long request, List<Termination> caused) {
+    /** Reports a pod that has caused terminations with a peak, and has freed at least half of that memory since. */
+    private static Result checkEarlierPeak(Facts facts, long workingSet, long request, List<Termination> caused) {
         long peak = caused.stream()
-                .mapToLong(end ->
-                        mainSuspect(end).workingSetBytes() / mainSuspect(end).replicas())
+                .map(MemoryHog::mainSuspect)
+                .mapToLong(suspect -> suspect.workingSetBytes() / suspect.replicas())
                 .max()
                 .orElse(0);
-        // A pod whose working set is still high has freed nothing. It is fine, because most of that memory is page
-        // cache.
+        // A pod whose working set is still high has freed nothing. It is fine, because that memory is mostly cache.
         if (workingSet > peak / 2 || !isFarAbove(peak, request, facts.node())) {
             return Result.FINE;
         }
         return Result.of(Problem.titled("took far more memory than it requests, and other pods lacked it")
                 .severity(30)
                 .evidence("Its working set reached " + bytes(peak) + ". Now it has " + withRequest(workingSet, request))
-                .evidence(victims(caused))
+                .evidence(victimSentence(caused))
                 .fix(FIX_FOR_PEAK));
     }
 
@@ -113,12 +115,12 @@ public final class MemoryHog implements Check {
 
     private static boolean isFarAbove(long bytes, long request, Facts.Node node) {
         long excess = bytes - request;
-        return excess >= Math.max(MIN_EXCESS_BYTES, request / 2) && excess >= MIN_SHARE * memoryOfPods(node);
+        return excess >= Math.max(MIN_EXCESS_BYTES, request / 2) && excess >= MIN_EXCESS_SHARE * memoryOfPods(node);
     }
 
-    private static String victims(List<Termination> ends) {
-        List<String> names = ends.stream()
-                .map(end -> end.namespace() + "/" + end.pod())
+    private static String victimSentence(List<Termination> terminations) {
+        List<String> names = terminations.stream()
+                .map(each -> each.namespace() + "/" + each.pod())
                 .distinct()
                 .toList();
         return names.isEmpty() ? "" : "Evicted or OOM-killed: " + Victims.listed(names) + ".";
@@ -128,12 +130,12 @@ public final class MemoryHog implements Check {
         return requireNonNullElse(node.podsLimitBytes(), requireNonNullElse(node.totalBytes(), 0L));
     }
 
-    private static boolean isCausedBy(Termination end, Pod pod) {
-        Shortage.Use culprit = Objects.requireNonNull(end.shortage()).culprit();
+    private static boolean isCausedBy(Termination termination, Pod pod) {
+        Shortage.Use culprit = Objects.requireNonNull(termination.shortage()).culprit();
         return culprit != null && culprit.includes(pod.namespace() + "/" + pod.name());
     }
 
-    private static Shortage.Use mainSuspect(Termination end) {
-        return Objects.requireNonNull(end.shortage()).suspects().getFirst();
+    private static Shortage.Use mainSuspect(Termination termination) {
+        return Objects.requireNonNull(termination.shortage()).suspects().getFirst();
     }
 }

@@ -10,7 +10,7 @@ final class Victims {
 
     private Victims() {}
 
-    /** "a/b, c/d, e/f and 2 more". There must be at least one. */
+    /** Lists up to three pods: "a/b, c/d, e/f and 2 more". There must be at least one. */
     static String listed(List<String> pods) {
         int more = pods.size() - MAX_NAMED;
         return HumanUnits.listed(
