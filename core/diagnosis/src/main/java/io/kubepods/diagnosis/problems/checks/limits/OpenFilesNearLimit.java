@@ -10,6 +10,7 @@ import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.limits.Limits;
 import java.util.Set;
 
+/** Reports a container with a process that is near its limit of open files. */
 public final class OpenFilesNearLimit implements Check {
     public static final String ID = "open_files_near_limit";
 
@@ -34,9 +35,9 @@ public final class OpenFilesNearLimit implements Check {
             String why = limits.uncheckedFiles();
             return why == null ? Result.FINE : Result.unknown("open files", why);
         }
-        Long hard = files.hardLimit();
-        String raise = hard != null && hard > files.limit()
-                ? "raise its limit with ulimit -n. Its hard limit allows " + hard + "."
+        Long hardLimit = files.hardLimit();
+        String raise = hardLimit != null && hardLimit > files.limit()
+                ? "raise its limit with ulimit -n. Its hard limit allows " + hardLimit + "."
                 : "raise its hard limit: remove any ulimit -n from its start script, or ask the node's operator to raise LimitNOFILE of containerd or CRI-O.";
         return Result.of(Problem.titled("has " + files.count() + " of at most " + files.limit() + " open files")
                 .severity(share >= 1 ? 65 : 55 * share)

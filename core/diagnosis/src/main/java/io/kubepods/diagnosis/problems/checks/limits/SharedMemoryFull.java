@@ -13,6 +13,7 @@ import io.kubepods.measure.limits.SharedMemory;
 import io.kubepods.model.kubelet.QuantityText;
 import java.util.Objects;
 
+/** Reports a /dev/shm that is nearly full. Without a measurement, the pod's total shmem can raise a suspicion. */
 public final class SharedMemoryFull implements Check {
     public static final String FIX =
             "Mount an emptyDir with medium: Memory and a sizeLimit of 256Mi at /dev/shm. Its files count against the memory limit.";
@@ -42,16 +43,17 @@ public final class SharedMemoryFull implements Check {
         String fix = shm.isVolume()
                 ? "Raise the sizeLimit of the memory volume at " + edit.words() + ", or delete files there."
                 : FIX;
-        Long used = shm.usedBytes();
-        if (used != null) {
+        Long usedBytes = shm.usedBytes();
+        if (usedBytes != null) {
             double share = shm.usedShare();
-            return !LimitUse.isNear(share)
-                    ? Result.FINE
-                    : Result.of(Problem.titled("/dev/shm is " + (share < 0.99 ? "nearly full: " : "full: ")
-                                    + bytes(used) + " of " + limit(size))
-                            .severity(60 * share)
-                            .evidence(EFFECT)
-                            .fix(fix, edit));
+            if (!LimitUse.isNear(share)) {
+                return Result.FINE;
+            }
+            String state = share < 0.99 ? "nearly full: " : "full: ";
+            return Result.of(Problem.titled("/dev/shm is " + state + bytes(usedBytes) + " of " + limit(size))
+                    .severity(60 * share)
+                    .evidence(EFFECT)
+                    .fix(fix, edit));
         }
         if (!LimitUse.isNear(LimitUse.share(shm.podShmemBytes(), size))) {
             return Result.FINE;

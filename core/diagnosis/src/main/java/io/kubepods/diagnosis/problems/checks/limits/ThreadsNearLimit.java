@@ -8,6 +8,7 @@ import io.kubepods.diagnosis.problems.Trigger;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.limits.Limits;
 
+/** Reports a pod or a container whose number of threads is near its pids.max. */
 public final class ThreadsNearLimit implements Check {
     @Override
     public Kind kind() {

@@ -12,12 +12,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/** Reports that the kernel has refused a new thread or process at the pids.max of a container, a pod or all pods. */
 public final class ThreadsRefused implements Check {
     public static final String ID = "threads_refused";
 
     private static final long RECENT_SECONDS = 300;
 
-    /** For the cause of an end, and for a refusal that may have hit any pod of the node. */
+    /** The highest age of a refusal that explains a termination, or that may have hit any pod of the node. */
     private static final long JUST_NOW_SECONDS = 60;
 
     @Override
@@ -33,21 +34,23 @@ public final class ThreadsRefused implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Refusal refusal = facts.container() == null ? shared(facts) : own(facts);
+        Refusal refusal = facts.container() == null ? refusalAtSharedLimit(facts) : ownRefusal(facts);
         if (refusal == null) {
             return Result.FINE;
         }
         String level = Objects.requireNonNullElse(refusal.level(), "");
         boolean isOfAnyPod = !refusal.isOwn() && level.equals(Refusal.NODE);
-        Long age = refusal.secondsAgo();
-        boolean isRecent =
-                age != null && age <= (isOfAnyPod || facts.end() != null ? JUST_NOW_SECONDS : RECENT_SECONDS);
+        Long secondsAgo = refusal.secondsAgo();
+        long maxAgeSeconds = isOfAnyPod || facts.end() != null ? JUST_NOW_SECONDS : RECENT_SECONDS;
+        boolean isRecent = secondsAgo != null && secondsAgo <= maxAgeSeconds;
         if (isOfAnyPod && !isRecent) {
             return Result.FINE;
         }
-        String when = age == null ? "before the agent started" : duration(Duration.ofSeconds(age)) + " ago";
+        String when =
+                secondsAgo == null ? "before the agent started" : duration(Duration.ofSeconds(secondsAgo)) + " ago";
+        int severityIfRecent = isOfAnyPod ? 40 : 65;
         Problem.Builder problem = Problem.titled(title(level, refusal.limit(), isOfAnyPod))
-                .severity(isRecent ? (isOfAnyPod ? 40 : 65) : 0)
+                .severity(isRecent ? severityIfRecent : 0)
                 .evidence("The kernel last refused a thread or process " + when + " (pids.events).")
                 .evidence(isOfAnyPod ? "It does not count which pod had asked." : "")
                 .fix(fix(level))
@@ -55,12 +58,12 @@ public final class ThreadsRefused implements Check {
         return Result.of(Zombies.addTo(problem, facts, refusal.limit(), !level.equals(Refusal.CONTAINER)));
     }
 
-    private static @Nullable Refusal own(Facts facts) {
+    private static @Nullable Refusal ownRefusal(Facts facts) {
         Refusal refusal = facts.measured().limitsOrUnknown().refusal();
         return refusal != null && refusal.isOwn() ? refusal : null;
     }
 
-    private static @Nullable Refusal shared(Facts facts) {
+    private static @Nullable Refusal refusalAtSharedLimit(Facts facts) {
         return facts.running().stream()
                 .flatMap(each -> Stream.ofNullable(each.limitsOrUnknown().refusal()))
                 .filter(each -> !each.isOwn())
