@@ -10,6 +10,7 @@ import io.kubepods.diagnosis.problems.Raise;
 import io.kubepods.oom.UnattributedMemory;
 import io.kubepods.model.kubelet.PodMemoryLimit;
 
+/** Reports files of earlier containers in memory volumes, which take much of the pod's memory limit. */
 public final class LeftoverFiles implements Check {
     public static final String ID = "leftover_files";
 
@@ -24,14 +25,14 @@ public final class LeftoverFiles implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Long files = facts.podCgroup().leftoverBytes();
+        Long fileBytes = facts.podCgroup().leftoverBytes();
         Long limit = facts.podCgroup().limitBytes();
-        if (files == null || limit == null || files == 0 || !UnattributedMemory.isLarge(files, limit)) {
+        if (fileBytes == null || limit == null || fileBytes == 0 || !UnattributedMemory.isLarge(fileBytes, limit)) {
             return Result.FINE;
         }
         return Result.of(
-                Problem.titled("old files take " + bytes(files) + " of the pod's memory limit of " + limit(limit))
-                        .severity(60.0 * Math.min(files, limit) / Math.max(1, limit))
+                Problem.titled("old files take " + bytes(fileBytes) + " of the pod's memory limit of " + limit(limit))
+                        .severity(60.0 * Math.min(fileBytes, limit) / Math.max(1, limit))
                         .evidence("Earlier containers wrote them to memory volumes, which a restart does not empty.")
                         .fix("Delete them.")
                         .then(Raise.podMemory(PodMemoryLimit.of(facts.spec()), Raise.When.IF_NEEDED))

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+/** Reports a container whose memory grows steadily towards a limit, as with a leak. */
 public final class MemoryGrows implements Check {
     public static final String ID = "memory_grows";
 
@@ -39,7 +40,7 @@ public final class MemoryGrows implements Check {
                 .alerts(Trigger.afterMinutes(Alert.MEMORY_GROWS, 1));
     }
 
-    /** True if it deserves an Event and an alert. After a kill by the same leak, the owner already knows. */
+    /** Returns true if the growth deserves an Event and an alert. After a kill by the same leak, the owner knows. */
     public static boolean isNews(@Nullable Forecast forecast, @Nullable Pod pod) {
         return forecast != null && isWarning(forecast, pod) && !forecast.isAgain();
     }
@@ -52,16 +53,16 @@ public final class MemoryGrows implements Check {
     public Result run(Facts facts) {
         Forecast forecast = facts.measured().memory().forecast();
         if (forecast == null) {
-            Long watched = facts.measured().memory().historySeconds();
-            return watched != null && watched < Urgency.MIN_SECONDS
+            Long watchedSeconds = facts.measured().memory().historySeconds();
+            return watchedSeconds != null && watchedSeconds < Urgency.MIN_SECONDS
                     ? Result.unknown("growth of memory", "not watched long enough")
                     : Result.FINE;
         }
         Trend trend = forecast.trend();
         Problem.Builder problem = Problem.titled(title(forecast))
                 .evidence("Its memory " + GrowthWords.history(trend) + ", not counting page cache.")
-                .evidence(shared(facts.measured().memory().shmemBytes(), trend))
-                .evidence(others(forecast));
+                .evidence(shmemSentence(facts.measured().memory().shmemBytes(), trend))
+                .evidence(sharedLimitSentence(forecast));
         return Result.of(
                 switch (forecast.urgency()) {
                     case DISTANT ->
@@ -90,8 +91,9 @@ public final class MemoryGrows implements Check {
                 + outlook(forecast);
     }
 
-    /** A leak that has already caused a kill opens no new alert. The value 0 stands for no forecast. */
+    /** Returns the alert's history, whose value is the seconds until the limit; 0 stands for no forecast. */
     private static ProblemHistory history(Forecast forecast) {
+        // No new alert opens while the growth pauses, or if the same leak has already caused a kill.
         return forecast.isLevel()
                 ? new ProblemHistory(null, 0.0, false)
                 : new ProblemHistory(null, (double) Math.max(1, forecast.secondsLeft()), !forecast.isAgain());
@@ -101,10 +103,10 @@ public final class MemoryGrows implements Check {
         return forecast.bound() != null
                 ? "should stop near its " + forecast.bound() + " of "
                         + limit(forecast.room().limitBytes())
-                : "at this rate " + target(forecast.room()) + " in " + GrowthWords.about(forecast.secondsLeft());
+                : "at this rate " + reachedLimit(forecast.room()) + " in " + GrowthWords.about(forecast.secondsLeft());
     }
 
-    private static String target(Forecast.Room room) {
+    private static String reachedLimit(Forecast.Room room) {
         return switch (room.limit()) {
             case CONTAINER -> "reaches its limit of " + limit(room.limitBytes());
             case POD -> "reaches the pod's limit of " + limit(room.limitBytes());
@@ -112,39 +114,38 @@ public final class MemoryGrows implements Check {
         };
     }
 
-    private static String shared(@Nullable Long shmem, Trend trend) {
-        return shmem == null || 2 * shmem < trend.toBytes() - trend.fromBytes()
+    private static String shmemSentence(@Nullable Long shmemBytes, Trend trend) {
+        return shmemBytes == null || 2 * shmemBytes < trend.toBytes() - trend.fromBytes()
                 ? ""
-                : bytes(shmem) + " of it is shared memory and files in memory volumes.";
+                : bytes(shmemBytes) + " of it is shared memory and files in memory volumes.";
     }
 
-    private static String others(Forecast forecast) {
+    private static String sharedLimitSentence(Forecast forecast) {
         Forecast.Room room = forecast.room();
         if (room.limit() == Forecast.Limit.CONTAINER) {
             return "";
         }
         String left = bytes(Math.max(0, room.freeBytes())) + " left";
         boolean othersMatter = room.othersBytesPerSecond() > forecast.trend().bytesPerSecond() / 10;
-        return (room.limit() == Forecast.Limit.POD
-                        ? "The pod has " + left
-                        : "The node has " + left + " until pods are evicted or killed")
-                + (othersMatter
-                        ? ", and other containers grow by " + GrowthWords.rate(room.othersBytesPerSecond())
-                        : "")
-                + ".";
+        String roomLeft = room.limit() == Forecast.Limit.POD
+                ? "The pod has " + left
+                : "The node has " + left + " until pods are evicted or killed";
+        String othersGrowth =
+                othersMatter ? ", and other containers grow by " + GrowthWords.rate(room.othersBytesPerSecond()) : "";
+        return roomLeft + othersGrowth + ".";
     }
 
     private static List<Step> fix(Forecast forecast) {
         Step search = new Step.Advice("Find out what grows. "
                 + (forecast.room().limit() == Forecast.Limit.NODE
                         ? "A limits.memory that fits the node protects the other pods."
-                        : delay(forecast)));
+                        : higherLimitSentence(forecast)));
         return forecast.room().limit() == Forecast.Limit.CONTAINER
                 ? List.of(search, GrowthWords.GAIN_TIME)
                 : List.of(search);
     }
 
-    private static String delay(Forecast forecast) {
+    private static String higherLimitSentence(Forecast forecast) {
         return forecast.isLevel()
                 ? "If it grows again, a higher limit only delays the kill."
                 : GrowthWords.delay(forecast.trend(), forecast.room().limitBytes());

@@ -17,6 +17,7 @@ import io.kubepods.model.kubelet.Resource;
 import java.util.List;
 import java.util.Set;
 
+/** Reports a container that the kernel slows down at memory.high, which the kubelet's MemoryQoS sets. */
 public final class MemoryHigh implements Check {
     @Override
     public Kind kind() {
@@ -39,7 +40,8 @@ public final class MemoryHigh implements Check {
         boolean isStuckAbove =
                 amounts.usage() != null && amounts.high() != null && amounts.usage() > 1.01 * amounts.high();
         boolean isWaitUnknown = facts.measured().memory().waiting() == null;
-        if (!shortage.isHarmful() && !shortage.isStuck() && !(isWaitUnknown && isStuckAbove)) {
+        boolean suffers = shortage.isHarmful() || shortage.isStuck() || (isWaitUnknown && isStuckAbove);
+        if (!suffers) {
             return shortage.reclaim().rates() == null ? Reclaiming.NO_RATE : Result.FINE;
         }
         String symptom = isWaitUnknown && !shortage.rereads() ? "is slowed down" : shortage.symptom();
@@ -48,13 +50,13 @@ public final class MemoryHigh implements Check {
                 .severity(shortage.severity())
                 .evidence(shortage.cost())
                 .evidence(shortage.use())
-                .evidence(origin(amounts))
+                .evidence(whoSetsHigh(amounts))
                 .fix(fix(amounts.limit() != null))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }
 
-    private static String origin(Reclaim.Amounts amounts) {
+    private static String whoSetsHigh(Reclaim.Amounts amounts) {
         String top =
                 amounts.limit() == null ? "the node's allocatable memory" : "its limit of " + limit(amounts.limit());
         return "The kubelet sets memory.high between its request and " + top

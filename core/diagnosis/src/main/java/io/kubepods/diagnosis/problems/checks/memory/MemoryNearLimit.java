@@ -25,18 +25,19 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/** Reports a container near its memory limit, not counting the memory that the kernel can free. */
 public final class MemoryNearLimit implements Check {
     public static final String ID = "memory_near_limit";
 
     static final String OF_GUEST = "It runs a virtual machine, whose memory is meant to fill.";
 
-    private static final double LOOKS_FULL = 0.8;
+    private static final double LOOKS_FULL_SHARE = 0.8;
 
     /** The severity of a working set that has reached the threshold. */
-    private static final int AT_THRESHOLD = 58;
+    private static final int ALERT_SEVERITY = 58;
 
     static final Trigger TRIGGER =
-            Trigger.afterMinutes(Alert.MEMORY_NEAR_LIMIT, 14).fromSeverity(AT_THRESHOLD);
+            Trigger.afterMinutes(Alert.MEMORY_NEAR_LIMIT, 14).fromSeverity(ALERT_SEVERITY);
 
     @Override
     public Kind kind() {
@@ -61,13 +62,13 @@ public final class MemoryNearLimit implements Check {
             return Result.FINE;
         }
         long workingSet = Objects.requireNonNull(memory.workingSetBytes());
-        long held = workingSet - memory.freeableBytes();
+        long heldBytes = workingSet - memory.freeableBytes();
         if (!isNear(facts.measured(), facts)) {
-            return ofCache(workingSet, held, limit);
+            return noteOnCache(workingSet, heldBytes, limit);
         }
         RuntimeSettings settings =
                 facts.spec().container(facts.measured().container()).runtime();
-        MemoryBound bound = MemoryBound.holdingNearLimit(facts.measured().runtime(), settings, held, limit);
+        MemoryBound bound = MemoryBound.holdingNearLimit(facts.measured().runtime(), settings, heldBytes, limit);
         double share = share(workingSet, /* leftOutBytes= */ 0, limit);
         Problem.Builder problem = Problem.titled("at " + percent(share) + " of its memory limit of " + limit(limit));
         if (bound != null && !isBoundBypassed(facts.measured(), limit) && !wasOomKilled(facts)) {
@@ -78,13 +79,14 @@ public final class MemoryNearLimit implements Check {
             return Result.of(problem.evidence(OF_GUEST));
         }
         problem.severity(severity(share, facts))
-                .evidence(parts(memory))
+                .evidence(partsSentence(memory))
                 .fix(Raise.limit(Resource.MEMORY))
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY);
         return Result.of(HeapFixes.fitIfTooLarge(problem, facts.measured()));
     }
 
+    /** Returns true if tmpfs files and kernel memory, which no option such as -Xmx bounds, take much of the limit. */
     private static boolean isBoundBypassed(Measurements container, long limit) {
         Measurements.Memory memory = container.memory();
         long heldByKernel =
@@ -93,16 +95,13 @@ public final class MemoryNearLimit implements Check {
                 container.runtime(), requireNonNullElse(memory.shmemBytes(), 0L), heldByKernel, limit);
     }
 
+    /** Returns the severity for a share of the limit: 54 for 90 %, or for 80 % if the threshold is 85 %, not 95 %. */
     static double severity(double share, Facts facts) {
-        return 60
-                * Math.min(
-                        1,
-                        share
-                                + (Thresholds.DEFAULT.memory()
-                                        - facts.thresholds().memory()));
+        double thresholdShift = Thresholds.DEFAULT.memory() - facts.thresholds().memory();
+        return 60 * Math.min(1, share + thresholdShift);
     }
 
-    /** A full guest is no sign of a kill. If one comes, it has its own problem. */
+    /** True if the pod runs a virtual machine. Its full memory is no sign of a kill, which has its own check. */
     static boolean isFilledByGuest(Facts facts) {
         Pod pod = facts.pod();
         return pod != null && pod.workload().runsGuest();
@@ -117,12 +116,13 @@ public final class MemoryNearLimit implements Check {
     }
 
     /** A note for a working set that is mostly cache, because it looks alarming in kubectl top. */
-    private static Result ofCache(long workingSet, long held, long limit) {
-        if (workingSet < LOOKS_FULL * limit || held >= LOOKS_FULL * limit || workingSet - held < limit / 10) {
+    private static Result noteOnCache(long workingSet, long heldBytes, long limit) {
+        boolean onlyLooksFull = workingSet >= LOOKS_FULL_SHARE * limit && heldBytes < LOOKS_FULL_SHARE * limit;
+        if (!onlyLooksFull || workingSet - heldBytes < limit / 10) {
             return Result.FINE;
         }
         return Result.of(Problem.titled("its working set is " + bytes(workingSet) + " of " + limit(limit)
-                        + ", but the program holds only " + bytes(Math.max(0, held)))
+                        + ", but the program holds only " + bytes(Math.max(0, heldBytes)))
                 .evidence("The kernel can free the rest, which is usually cache."));
     }
 
@@ -141,7 +141,7 @@ public final class MemoryNearLimit implements Check {
         return workingSet == null || limit == null ? Double.NaN : LimitUse.share(workingSet - leftOutBytes, limit);
     }
 
-    private static String parts(Measurements.Memory memory) {
+    private static String partsSentence(Measurements.Memory memory) {
         return new MemoryParts()
                 .add(memory.anonBytes(), "anonymous")
                 .add(memory.shmemBytes(), "tmpfs and shared")

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The kernel counts a hit each time a cgroup reaches a limit. Page cache fills any limit, so healthy containers have hits too. A shortage is
  * harmful only if the container must read the reclaimed pages again, or waits for memory.
  *
+ * <p>For example, a container with 40Mi of page cache loses 400Mi in a minute, and reads 300Mi of them again. That is
+ * more than a quarter of the loss, and more than 256Mi and its cache. So the shortage is harmful, even without waits.
+ *
  * @param waiting the share of the time in which all its tasks waited for memory; 0 if unknown
  */
 record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
@@ -32,14 +35,14 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
     }
 
     /** A container counts as waiting from this share of the time on. */
-    private static final double MUCH_WAITING = 0.05;
+    private static final double MIN_WAIT_SHARE = 0.05;
 
-    private static final double MOSTLY_WAITING = 0.5;
+    private static final double STUCK_WAIT_SHARE = 0.5;
     /** If the kernel reclaims this much, the container probably reads or writes a stream of new files. */
     private static final long STREAMED_BYTES = 1 << 30;
 
-    private static final double MUCH_IO_WAIT = 0.1;
-    private static final double LITTLE = 0.1;
+    private static final double MIN_IO_WAIT_SHARE = 0.1;
+    private static final double SMALL_SHARE = 0.1;
     /** Rereads count only if they are this share of the reclaimed memory. A container that reads new files also rereads a few pages of its program. */
     private static final double MIN_REREAD_OF_RECLAIMED = 0.25;
 
@@ -73,19 +76,20 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
         return wasRaised ? null : new MemoryShortage(measured, reclaim, waiting);
     }
 
+    /** Returns which limit makes the kernel reclaim. A limit counts if it was hit, and is near or was hit often. */
     Cause cause() {
         Reclaim.Hits hits = reclaim.hits();
         boolean isNearLimit = isNear(reclaim.amounts().limit());
-        long atLimit = hits.own() + hits.pod() + (isNearLimit ? hits.inner() : 0);
+        long limitHits = hits.own() + hits.pod() + (isNearLimit ? hits.inner() : 0);
         if (hits.high() > 0
-                && hits.high() >= atLimit
+                && hits.high() >= limitHits
                 && (isNear(reclaim.amounts().high()) || isOften(hits.high()))) {
             return Cause.HIGH;
         }
-        if (atLimit > 0 && (isNearLimit || isOften(atLimit))) {
+        if (limitHits > 0 && (isNearLimit || isOften(limitHits))) {
             return Cause.LIMIT;
         }
-        boolean mayBeAtLimit = reclaim.rates() == null && atLimit + hits.high() > 0;
+        boolean mayBeAtLimit = reclaim.rates() == null && limitHits + hits.high() > 0;
         return mayBeAtLimit || hits.inner() > 0 ? Cause.UNKNOWN : Cause.NODE;
     }
 
@@ -99,12 +103,13 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
         return rates != null && hits >= OFTEN_PER_SECOND * rates.seconds();
     }
 
+    /** Returns true if the common limit of all pods, or of the pod's QoS class, is hit often. */
     boolean isAtLimitOfPods() {
         return isOften(reclaim.hits().slices());
     }
 
     boolean waits() {
-        return waiting() >= MUCH_WAITING;
+        return waiting() >= MIN_WAIT_SHARE;
     }
 
     /** True if the container rereads its files. Also true if it waits for memory, and has little page cache left or reads from swap. */
@@ -114,7 +119,7 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
 
     /** True if the container waits for memory at least half of the time, and a stream of new files does not explain that. */
     boolean isStuck() {
-        return waiting() >= MOSTLY_WAITING && reclaimedBytes() < STREAMED_BYTES;
+        return waiting() >= STUCK_WAIT_SHARE && reclaimedBytes() < STREAMED_BYTES;
     }
 
     /** True if the container may only wait because the kernel frees its old page cache for new files. That wait is harmless. */
@@ -122,20 +127,21 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
         return !isHarmful() && !isStuck() && reclaimedBytes() >= Math.min(STREAMED_BYTES, cacheBytes());
     }
 
+    /** Returns true if the container reads much reclaimed memory again, and that costs waits or much CPU time. */
     boolean rereads() {
-        long reread = rereadBytes();
-        if (reread < Math.max(MIN_REREAD_BYTES, MIN_REREAD_OF_RECLAIMED * reclaimedBytes())) {
+        long rereadBytes = rereadBytes();
+        if (rereadBytes < Math.max(MIN_REREAD_BYTES, MIN_REREAD_OF_RECLAIMED * reclaimedBytes())) {
             return false;
         }
-        boolean waitsForIo = requireNonNullElse(measured.ioWait(), 0.0) >= MUCH_IO_WAIT;
+        boolean waitsForIo = requireNonNullElse(measured.ioWait(), 0.0) >= MIN_IO_WAIT_SHARE;
         return waits()
-                || (waitsForIo && reread >= LITTLE * cacheBytes())
-                || reread >= Math.max(MUCH_REREAD_BYTES, cacheBytes());
+                || (waitsForIo && rereadBytes >= SMALL_SHARE * cacheBytes())
+                || rereadBytes >= Math.max(MUCH_REREAD_BYTES, cacheBytes());
     }
 
     boolean hasLittleCache() {
         Reclaim.Amounts amounts = reclaim.amounts();
-        return amounts.cache() != null && amounts.usage() != null && amounts.cache() < LITTLE * amounts.usage();
+        return amounts.cache() != null && amounts.usage() != null && amounts.cache() < SMALL_SHARE * amounts.usage();
     }
 
     /** The bytes read again, but at most those reclaimed. The kernel also counts refaults of pages that were lost long ago, or by another cgroup. */
@@ -158,9 +164,9 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
         return requireNonNullElse(reclaim.amounts().cache(), 0L);
     }
 
-    /** "rereads its files" or "waits 60 % of the time for memory". */
+    /** Returns the words for the title: "rereads its files" or "waits 60 % of the time for memory". */
     String symptom() {
-        return rereads() && waiting() < MOSTLY_WAITING
+        return rereads() && waiting() < STUCK_WAIT_SHARE
                 ? "rereads its files"
                 : "waits " + percent(waiting()) + " of the time for memory";
     }
@@ -181,13 +187,13 @@ record MemoryShortage(Measurements measured, Reclaim reclaim, double waiting) {
             sentences.add(
                     "In " + Math.round(rates.seconds()) + " s it read " + bytes(swappedInBytes()) + " back from swap.");
         }
-        if (rereads() && waits() && waiting() < MOSTLY_WAITING) {
+        if (rereads() && waits() && waiting() < STUCK_WAIT_SHARE) {
             sentences.add("It waited " + percent(waiting()) + " of the time for memory.");
         }
         return String.join(" ", sentences);
     }
 
-    /** "Including 46.1Mi of page cache, it uses 47.9Mi."; "" if unknown. */
+    /** Returns a sentence like "Including 46.1Mi of page cache, it uses 47.9Mi."; "" if unknown. */
     String use() {
         Reclaim.Amounts amounts = reclaim.amounts();
         if (amounts.usage() == null || amounts.cache() == null) {

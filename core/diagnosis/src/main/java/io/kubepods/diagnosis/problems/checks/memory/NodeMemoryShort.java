@@ -17,10 +17,12 @@ import io.kubepods.measure.node.Measurements;
 import io.kubepods.measure.node.Reclaim;
 import java.util.Set;
 
+/** Reports a container that waits for memory or rereads its files, because the node is short of memory. */
 public final class NodeMemoryShort implements Check {
     public static final String ID = "node_memory_short";
 
-    private static final double MUCH_WAITING = 0.1;
+    private static final double MIN_WAIT_SHARE = 0.1;
+    /** The share of the node's memory that must be available for the node not to count as full. */
     public static final double LITTLE_AVAILABLE = 0.1;
 
     @Override
@@ -46,7 +48,7 @@ public final class NodeMemoryShort implements Check {
             return Result.FINE;
         }
         return switch (shortage.cause()) {
-            case NODE -> ofNode(facts, shortage);
+            case NODE -> blameNode(facts, shortage);
             case UNKNOWN ->
                 unknown(
                         shortage.reclaim().rates() == null
@@ -58,7 +60,7 @@ public final class NodeMemoryShort implements Check {
 
     /** True if the container rereads files or waits for memory. A wait does not count if it streams through files, because it then frees its own cache. */
     private static boolean suffers(MemoryShortage shortage) {
-        return shortage.rereads() || (shortage.waiting() >= MUCH_WAITING && !shortage.mayStream());
+        return shortage.rereads() || (shortage.waiting() >= MIN_WAIT_SHARE && !shortage.mayStream());
     }
 
     private static Result unknown(String why) {
@@ -90,7 +92,7 @@ public final class NodeMemoryShort implements Check {
                 && !shortage.isAtLimitOfPods();
     }
 
-    private static Result ofNode(Facts facts, MemoryShortage shortage) {
+    private static Result blameNode(Facts facts, MemoryShortage shortage) {
         Reclaim reclaim = shortage.reclaim();
         boolean isProven = isProven(facts.measured(), facts.node());
         if (!isProven && !shortage.isStuck()) {
@@ -100,8 +102,8 @@ public final class NodeMemoryShort implements Check {
                         shortage.symptom() + (isProven ? "," : ", probably") + " because the node is short of memory")
                 .severity(shortage.severity())
                 .evidence(shortage.cost())
-                .evidence(ownUse(reclaim.amounts()))
-                .evidence(shortage.isAtLimitOfPods() ? limitOfPods(facts.node()) : available(facts.node()))
+                .evidence(ownUseText(reclaim.amounts()))
+                .evidence(shortage.isAtLimitOfPods() ? podsLimitText(facts.node()) : availableText(facts.node()))
                 .evidence(facts.node().memoryWords().users(facts.pod()))
                 .suspicion(
                         isProven
@@ -113,7 +115,7 @@ public final class NodeMemoryShort implements Check {
                 .lacks(Problem.MEMORY));
     }
 
-    private static String ownUse(Reclaim.Amounts amounts) {
+    private static String ownUseText(Reclaim.Amounts amounts) {
         if (amounts.usage() == null) {
             return "";
         }
@@ -123,12 +125,12 @@ public final class NodeMemoryShort implements Check {
                         : " of its limit of " + limit(amounts.limit()) + ", so a higher limit does not help.");
     }
 
-    private static String limitOfPods(Facts.Node node) {
+    private static String podsLimitText(Facts.Node node) {
         return "The pods together have reached a limit that the kubelet sets for them"
                 + (node.podsLimitBytes() == null ? "." : "; all pods may use " + bytes(node.podsLimitBytes()) + ".");
     }
 
-    private static String available(Facts.Node node) {
+    private static String availableText(Facts.Node node) {
         return node.availableBytes() == null || node.totalBytes() == null
                 ? ""
                 : "The node has " + bytes(node.availableBytes()) + " of " + bytes(node.totalBytes())

@@ -10,6 +10,7 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Raise;
 import io.kubepods.model.kubelet.PodMemoryLimit;
 
+/** Reports a pod near the memory limit that its containers share, not counting what the kernel can free. */
 public final class PodMemoryNearLimit implements Check {
     @Override
     public Kind kind() {
@@ -28,10 +29,8 @@ public final class PodMemoryNearLimit implements Check {
         PodMemoryLimit source = PodMemoryLimit.of(facts.spec());
         boolean isContainersProblem = source != PodMemoryLimit.POD_LEVEL
                 && facts.running().stream().anyMatch(each -> MemoryNearLimit.isNear(each, facts));
-        if (limit == null
-                || isContainersProblem
-                || !MemoryNearLimit.isNear(
-                        MemoryNearLimit.share(pod.workingSetBytes(), pod.freeableBytes(), limit), facts)) {
+        double heldShare = MemoryNearLimit.share(pod.workingSetBytes(), pod.freeableBytes(), limit);
+        if (limit == null || isContainersProblem || !MemoryNearLimit.isNear(heldShare, facts)) {
             return Result.FINE;
         }
         double share = MemoryNearLimit.share(pod.workingSetBytes(), /* leftOutBytes= */ 0, limit);

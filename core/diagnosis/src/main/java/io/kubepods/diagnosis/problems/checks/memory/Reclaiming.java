@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+/** Reports a container that rereads its files or waits for memory, at its own memory limit or at its pod's. */
 public final class Reclaiming implements Check {
     public static final String ID = "reclaiming";
 
@@ -41,7 +42,7 @@ public final class Reclaiming implements Check {
     /** Reading a gibibyte into the page cache takes about a second of CPU time. At this rate, rereading takes a quarter of the container's CPU time. */
     private static final double MUCH_REREAD_PER_CPU_SECOND = 256 << 20;
 
-    private static final double OFTEN_THROTTLED = 0.05;
+    private static final double MIN_THROTTLE_RATIO = 0.05;
     /** A severity above that of any throttling, so that this problem comes first. */
     private static final double BEFORE_THROTTLING = Problem.WORST_WARNING + 1;
 
@@ -59,19 +60,19 @@ public final class Reclaiming implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Result current = run(facts, MemoryShortage.of(facts.measured()));
+        Result current = judge(facts, MemoryShortage.of(facts.measured()));
         MemoryShortage lately = MemoryShortage.lately(facts.measured());
         if (!current.equals(Result.FINE) || lately == null || !lately.waits()) {
             return current;
         }
-        Problem paused = run(facts, lately).problem();
-        return paused == null
+        Problem ofFiveMinutes = judge(facts, lately).problem();
+        return ofFiveMinutes == null
                 ? current
-                : Result.of(paused.toBuilder()
+                : Result.of(ofFiveMinutes.toBuilder()
                         .evidence("These figures are of the last five minutes. The last minute was calmer."));
     }
 
-    private static Result run(Facts facts, @Nullable MemoryShortage shortage) {
+    private static Result judge(Facts facts, @Nullable MemoryShortage shortage) {
         if (shortage == null || shortage.cause() != MemoryShortage.Cause.LIMIT) {
             return Result.FINE;
         }
@@ -81,7 +82,7 @@ public final class Reclaiming implements Check {
                 : shortage.reclaim().amounts().podLimit();
         String limit = (isOwn ? "its" : "the pod's") + " memory limit" + (bytes == null ? "" : " of " + limit(bytes));
         if (!shortage.isHarmful()) {
-            return harmless(shortage, limit);
+            return noteIfWaiting(shortage, limit);
         }
         boolean causesThrottling = causesThrottling(shortage);
         return Result.of(Problem.titled(shortage.symptom() + " at " + limit)
@@ -92,13 +93,13 @@ public final class Reclaiming implements Check {
                         causesThrottling
                                 ? "Rereading takes CPU time, so it adds to the throttling. Raise the memory limit first."
                                 : "")
-                .fix(raise(facts, shortage, isOwn))
+                .fix(stepsToRaise(facts, shortage, isOwn))
                 .then(shortage.hasLittleCache() ? "" : IF_TOO_LARGE)
                 .lacks(Problem.MEMORY)
                 .chart(Problem.MEMORY));
     }
 
-    private static Result harmless(MemoryShortage shortage, String limit) {
+    private static Result noteIfWaiting(MemoryShortage shortage, String limit) {
         if (shortage.reclaim().rates() == null) {
             return NO_RATE;
         }
@@ -111,8 +112,9 @@ public final class Reclaiming implements Check {
                         .fix("Nothing. A higher limit would only fill with more cache."));
     }
 
-    /** A pod's limit that is the sum of its containers' is often reached first, because it also covers the sandbox. */
+    /** Returns true if the container's own limit is the one to raise, and false for the pod's limit. */
     private static boolean isOwnLimit(Facts facts, MemoryShortage shortage) {
+        // A pod's limit that is the sum of its containers' is often reached first, because it also covers the sandbox.
         Reclaim reclaim = shortage.reclaim();
         if (reclaim.hits().pod() > reclaim.hits().own()) {
             return PodMemoryLimit.of(facts.spec()) != PodMemoryLimit.POD_LEVEL
@@ -121,18 +123,19 @@ public final class Reclaiming implements Check {
         return facts.spec().hasOwnMemoryLimit(facts.measured().container());
     }
 
-    private static List<Step> raise(Facts facts, MemoryShortage shortage, boolean isOwn) {
+    private static List<Step> stepsToRaise(Facts facts, MemoryShortage shortage, boolean isOwn) {
         if (isOwn) {
             return List.of(isFilledByGo(facts.measured()) ? FIXED_GO_LIMIT : Raise.limit(Resource.MEMORY));
         }
-        boolean isOwnNext = facts.spec().hasOwnMemoryLimit(facts.measured().container())
+        boolean isNearOwnLimit = facts.spec().hasOwnMemoryLimit(facts.measured().container())
                 && shortage.isNear(shortage.reclaim().amounts().limit());
         Step ofPod = Raise.podMemory(PodMemoryLimit.of(facts.spec()), Raise.When.NOW);
-        return isOwnNext
+        return isNearOwnLimit
                 ? List.of(ofPod, new Step.Advice("Also raise the container's limits.memory."))
                 : List.of(ofPod);
     }
 
+    /** Returns true if GOMEMLIMIT follows the limit, and anonymous memory takes 80 % of that limit or more. */
     private static boolean isFilledByGo(Measurements measured) {
         Heap heap = measured.runtimeOrUnknown().heap();
         Long limit = measured.memory().limitBytes();
@@ -147,7 +150,7 @@ public final class Reclaiming implements Check {
         if (rates == null || cpu.cores() == null || throttled == null) {
             return false;
         }
-        return throttled >= OFTEN_THROTTLED
+        return throttled >= MIN_THROTTLE_RATIO
                 && shortage.rereadBytes() >= MUCH_REREAD_PER_CPU_SECOND * cpu.cores() * rates.seconds();
     }
 }
