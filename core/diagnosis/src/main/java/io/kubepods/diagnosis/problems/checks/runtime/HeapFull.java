@@ -27,16 +27,17 @@ import io.kubepods.diagnosis.sizing.HeapSteps;
 import java.util.OptionalLong;
 import java.util.Set;
 
+/** Reports a JVM whose garbage collector takes most of its CPU time, usually because the heap is full. */
 public final class HeapFull implements Check {
     public static final String ID = "heap_full";
 
-    private static final String THEN = "If the heap fills again, look for a leak. More CPU does not help.";
+    private static final String IF_FULL_AGAIN = "If the heap fills again, look for a leak. More CPU does not help.";
 
     /** If the memory outside a JVM's default heap seems higher than this, a hidden option has probably enlarged the heap. */
     private static final long MAX_NON_HEAP_BYTES = 320 << 20;
 
     /** An initial heap of 25 %, which the program fills anyway. From the default of 1.6 %, JDK 25's serial collector can keep a young generation of 2 MiB. */
-    private static final String INITIAL_SIZE = "-XX:InitialRAMPercentage=25.0";
+    private static final String INITIAL_HEAP_OPTION = "-XX:InitialRAMPercentage=25.0";
 
     @Override
     public Kind kind() {
@@ -56,58 +57,65 @@ public final class HeapFull implements Check {
         Measurements measured = facts.measured();
         RuntimeFacts runtime = measured.runtimeOrUnknown();
         ThreadUse threads = runtime.threads();
-        Double used = measured.cpu().cores();
-        if (threads == null && runtime.isJvm() && (used == null || used >= ThreadUse.MIN_CORES)) {
+        Double usedCores = measured.cpu().cores();
+        if (threads == null && runtime.isJvm() && (usedCores == null || usedCores >= ThreadUse.MIN_CORES)) {
             return Result.unknown("the JVM's garbage collector", "its threads are hidden, or not watched long enough");
         }
         if (threads == null || !threads.isCollectorBusy()) {
             return Result.FINE;
         }
-        String takes = "garbage collection takes " + percent(threads.collectorShare()) + " of its CPU time";
-        Problem.Builder problem = Problem.titled("its heap is full: " + takes)
+        String collectorWords = "garbage collection takes " + percent(threads.collectorShare()) + " of its CPU time";
+        Problem.Builder problem = Problem.titled("its heap is full: " + collectorWords)
                 .severity(Math.min(Problem.WORST_WARNING, 75 * threads.collectorShare()))
                 .evidence("The JVM's collector used " + cores(threads.collectorCores()) + ".")
                 .lacks(Problem.MEMORY);
+        return Result.of(addFix(problem, collectorWords, measured));
+    }
+
+    /** Adds the fix that suits the heap's size. A heap that is less than half used gets the other title. */
+    private static Problem.Builder addFix(Problem.Builder problem, String titleIfNotFull, Measurements measured) {
+        RuntimeFacts runtime = measured.runtimeOrUnknown();
         Heap heap = runtime.isProven() ? runtime.heap() : null;
         Long anon = measured.memory().anonBytes();
         Long shared = measured.memory().shmemBytes(); // ZGC keeps its heap there
-        if (heap != null && anon != null && shared != null && anon + shared < heap.bytes() / 2) {
-            return Result.of(problem.title(takes)
-                    .evidence("It uses " + bytes(anon + shared) + ", although its heap may grow to "
-                            + limit(heap.bytes()) + ".")
+        Long usedBytes = anon == null || shared == null ? null : anon + shared;
+        if (heap != null && usedBytes != null && usedBytes < heap.bytes() / 2) {
+            return problem.title(titleIfNotFull)
+                    .evidence("It uses " + bytes(usedBytes) + ", although its heap may grow to " + limit(heap.bytes())
+                            + ".")
                     .suspicion("The program calls System.gc(), or its young generation or metaspace is too small.")
-                    .fix("Find the cause of the collections with -Xlog:gc."));
+                    .fix("Find the cause of the collections with -Xlog:gc.");
         }
-        Long byDefault = runtime.defaultHeapBytes();
+        Long defaultBytes = runtime.defaultHeapBytes();
         Long limit = measured.memory().limitBytes();
-        if (byDefault != null && limit != null && anon != null && shared != null) {
-            if (anon + shared < byDefault / 2) {
-                return Result.of(farBelowDefault(problem.title(takes), anon + shared, byDefault));
+        if (defaultBytes != null && limit != null && usedBytes != null) {
+            if (usedBytes < defaultBytes / 2) {
+                return farBelowDefault(problem.title(titleIfNotFull), usedBytes, defaultBytes);
             }
-            long nonHeapBytes = anon + shared - byDefault;
-            if (nonHeapBytes <= MAX_NON_HEAP_BYTES + byDefault / 10) {
-                return Result.of(ofDefault(problem, byDefault, nonHeapBytes, limit, runtime.nodeHeap() != null));
+            long nonHeapBytes = usedBytes - defaultBytes;
+            if (nonHeapBytes <= MAX_NON_HEAP_BYTES + defaultBytes / 10) {
+                return enlargeDefaultHeap(problem, defaultBytes, nonHeapBytes, limit, runtime.nodeHeap() != null);
             }
         }
         if (heap == null || runtime.nodeHeap() != null) {
-            return Result.of(problem.fix(
+            return problem.fix(
                     "Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and limits.memory if the larger heap does not fit. "
-                            + THEN));
+                            + IF_FULL_AGAIN);
         }
         problem.evidence(heap.option() + " limits the heap to " + limit(heap.bytes()) + ".");
-        long nonHeapBytes = anon == null || shared == null ? 0 : anon + shared - heap.bytes();
-        return Result.of(HeapFixes.enlarge(problem, heap, limit, nonHeapBytes, THEN));
+        long nonHeapBytes = usedBytes == null ? 0 : usedBytes - heap.bytes();
+        return HeapFixes.enlarge(problem, heap, limit, nonHeapBytes, IF_FULL_AGAIN);
     }
 
-    private static Problem.Builder farBelowDefault(Problem.Builder problem, long used, long byDefault) {
-        return problem.evidence("It uses " + bytes(used) + ", although HotSpot's default heap may grow to "
-                        + limit(byDefault) + ".")
+    private static Problem.Builder farBelowDefault(Problem.Builder problem, long usedBytes, long defaultBytes) {
+        return problem.evidence("It uses " + bytes(usedBytes) + ", although HotSpot's default heap may grow to "
+                        + limit(defaultBytes) + ".")
                 .suspicion(
                         "An option that the agent cannot see sets a smaller heap, or the program is still loading data or calls System.gc().")
                 .fix("Find the cause of the collections with -Xlog:gc. If the heap is full, raise -Xmx.");
     }
 
-    private static Problem.Builder ofDefault(
+    private static Problem.Builder enlargeDefaultHeap(
             Problem.Builder problem, long bytes, long nonHeapBytes, long limit, boolean mayIgnoreLimit) {
         double share = (double) bytes / limit;
         problem.evidence("The agent sees no option that sizes the heap. HotSpot's default is " + limit(bytes) + ", "
@@ -117,15 +125,15 @@ public final class HeapFull implements Check {
         if (largest.isEmpty()) {
             long next = FirstEstimate.of(Resource.MEMORY, limit);
             return problem.fix("Raise limits.memory to " + limit(next) + ", and set " + heap.optionFor(next / 2, next)
-                    + ". " + THEN);
+                    + ". " + IF_FULL_AGAIN);
         }
         long larger = largest.getAsLong();
         String orFixedSize = mayIgnoreLimit
                 ? ", or " + Heap.ofJvm(bytes, 0).optionFor(larger, limit) + " if the JVM does not see the limit"
                 : "";
-        String options = heap.optionFor(larger, limit) + " " + INITIAL_SIZE;
+        String options = heap.optionFor(larger, limit) + " " + INITIAL_HEAP_OPTION;
         return problem.fix(
-                "Set " + options + orFixedSize + ". " + THEN,
+                "Set " + options + orFixedSize + ". " + IF_FULL_AGAIN,
                 mayIgnoreLimit
                         ? HeapFixes.edit(Heap.ofJvm(bytes, 0), larger, limit)
                         : Edit.of(heap.option(), null, options));

@@ -11,7 +11,7 @@ import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeFacts.NodeHeap;
 import io.kubepods.diagnosis.sizing.FirstEstimate;
 
-/** The words for a JVM that may have sized its heap by the node's memory. */
+/** Writes the evidence and the fix for a JVM that may have sized its heap by the node's memory, not by its limit. */
 final class IgnoredLimit {
     private IgnoredLimit() {}
 
@@ -29,8 +29,9 @@ final class IgnoredLimit {
         return fix(problem, runtime, limit);
     }
 
-    /** -Xmx also holds if the JVM does not see the limit. It gets the whole old limit, so all data that has fitted still fits. */
+    /** Raises the limit, and sets -Xmx to the whole old limit, so that all data that has fitted still fits. */
     static Problem.Builder fix(Problem.Builder problem, RuntimeFacts runtime, long limit) {
+        // -Xmx also holds if the JVM does not see the limit.
         Heap heap = runtime.heap();
         Heap fixed = Heap.ofJvm(limit, heap == null ? 0 : heap.initialBytes());
         return problem.fix(HeapFixes.raise(limit, FirstEstimate.of(Resource.MEMORY, limit)))

@@ -9,10 +9,11 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.runtime.ThreadUse;
 
+/** Adds a note if one thread does most of a container's work, so that more CPU would not help. */
 public final class OneBusyThread implements Check {
-    private static final double BUSY = 0.9;
+    private static final double MIN_BUSIEST_CORES = 0.9;
 
-    /** With more, other threads do a good part of the work. */
+    /** The container's CPU use from which other threads do a good part of the work. */
     private static final double MAX_CORES = 1.5;
 
     private static final String FIX =
@@ -32,16 +33,16 @@ public final class OneBusyThread implements Check {
         ThreadUse threads = facts.measured().runtimeOrUnknown().threads();
         Measurements.Cpu cpu = facts.measured().cpu();
         Measurements.Throttling quota = cpu.own() != null ? cpu.own() : cpu.pods();
-        Double limit = quota == null ? null : quota.limitCores();
-        Double used = cpu.cores();
+        Double limitCores = quota == null ? null : quota.limitCores();
+        Double usedCores = cpu.cores();
         if (threads == null
-                || threads.busiestCores() < BUSY
-                || used == null
-                || used >= MAX_CORES
-                || (limit != null && isHeldBack(limit, threads))) {
+                || threads.busiestCores() < MIN_BUSIEST_CORES
+                || usedCores == null
+                || usedCores >= MAX_CORES
+                || (limitCores != null && isHeldBack(limitCores, threads))) {
             return Result.FINE;
         }
-        String unused = limit == null ? "more than one CPU" : "its CPU limit of " + cores(limit);
+        String unused = limitCores == null ? "more than one CPU" : "its CPU limit of " + cores(limitCores);
         return Result.of(Problem.titled("one thread runs " + percent(Math.min(1, threads.busiestCores()))
                         + " of the time, and cannot use " + unused)
                 .fix(FIX));
