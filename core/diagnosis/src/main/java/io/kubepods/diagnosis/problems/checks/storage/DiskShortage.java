@@ -14,9 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk of the node that is near the kubelet's eviction threshold, or will be soon.
+ * A disk of the node that is near the kubelet's eviction threshold, or will be soon. For example, a disk of 100Gi has
+ * 12Gi available and a threshold of 10Gi. The 2Gi between them are less than 3 % of the disk, so it is near.
  *
- * @param outlook for the threshold; null unless steady growth reaches it soon
+ * @param outlook when the disk reaches the threshold; null unless steady growth reaches it soon
  */
 record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlook outlook) {
     // Shares of the disk's capacity.
@@ -25,17 +26,17 @@ record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlo
     private static final double MAX_FREE_SHARE_IF_FULL = 0.001;
     private static final double MIN_LISTED_SHARE = 0.001;
 
-    /** Shorter growth that no pod explains may be a series of image pulls. */
+    /** The time for which growth must last if no pod explains it. Shorter growth may be a series of image pulls. */
     private static final Duration LONGER_THAN_PULLS = Duration.ofMinutes(10);
 
     private static final int MAX_USERS = 3;
 
-    /** The nearest to its threshold first. */
+    /** Returns the shortages of all disks, the nearest to its threshold first. */
     static Stream<DiskShortage> all(DiskSpace space) {
         return space.disks().stream()
                 .map(disk -> of(disk, space))
                 .filter(each -> each.outlook != null || each.isNear())
-                .sorted(Comparator.comparingDouble(DiskShortage::room));
+                .sorted(Comparator.comparingDouble(DiskShortage::shareAboveThreshold));
     }
 
     private static DiskShortage of(NodeDisk disk, DiskSpace space) {
@@ -46,14 +47,14 @@ record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlo
                 .filter(pod ->
                         space.enforcesLimitsOf(pod) && disk.isLimitedBefore(pod, usedAtThreshold - taken.amount()))
                 .toList();
-        double rate = taken.perSecond()
+        double lastingPerSecond = taken.perSecond()
                 - stoppedByOwnLimit.stream()
                         .mapToDouble(pod -> disk.useOf(pod).perSecond())
                         .sum();
         // There is no forecast if most of the growth is from pods that reach their own limit first.
-        Use.Outlook outlook = 2 * rate < taken.perSecond()
+        Use.Outlook outlook = 2 * lastingPerSecond < taken.perSecond()
                 ? null
-                : new Use(taken.amount(), rate, taken.seconds()).outlook(usedAtThreshold);
+                : new Use(taken.amount(), lastingPerSecond, taken.seconds()).outlook(usedAtThreshold);
         boolean isSustained = outlook != null
                 && outlook.urgency() != Urgency.DISTANT
                 && (taken.seconds() >= LONGER_THAN_PULLS.toSeconds()
@@ -66,33 +67,33 @@ record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlo
     }
 
     private boolean isNear() {
-        return room() < NEAR_THRESHOLD_SHARE;
+        return shareAboveThreshold() < NEAR_THRESHOLD_SHARE;
     }
 
-    /** True if there is only growth, and that may stop by itself. */
+    /** Returns true if the disk is not near its threshold yet, and its growth may stop by itself. */
     boolean isUnclear() {
         return !isNear() && outlook != null && !outlook.isWarning();
     }
 
-    private double room() {
+    private double shareAboveThreshold() {
         return (double) (disk.available() - disk.threshold()) / disk.capacity();
     }
 
     boolean isBelowThreshold() {
-        return room() < 0;
+        return shareAboveThreshold() < 0;
     }
 
     boolean isFull() {
         return disk.available() <= MAX_FREE_SHARE_IF_FULL * disk.capacity();
     }
 
+    /** Returns true if the pod exceeds its request by a tenth of the disk, or causes half of the growth. */
     boolean isCausedBy(PodDisk pod) {
         long request = disk.signal().isInodes() ? 0 : pod.spec().request();
-        return (!isUnclear() && disk.useOf(pod).amount() - request >= MIN_CULPRIT_SHARE * disk.capacity())
-                || (outlook != null && causesGrowth(disk, pod));
+        boolean usesMuch = !isUnclear() && disk.useOf(pod).amount() - request >= MIN_CULPRIT_SHARE * disk.capacity();
+        return usesMuch || (outlook != null && causesGrowth(disk, pod));
     }
 
-    /** "the node's disk" */
     String name() {
         return disk.holds().contains(PodDisk.Kind.LOGS) ? "the node's disk" : "the node's disk for images";
     }
@@ -109,25 +110,24 @@ record DiskShortage(NodeDisk disk, Collection<PodDisk> pods, Use.@Nullable Outlo
                         : "");
     }
 
+    /** Adds the evidence: what is available, the kubelet's threshold, the growth, and the largest users. */
     Problem.Builder describe(Problem.Builder problem) {
+        String lead = disk.isAssumed() ? "By default, the" : "The";
         String rule = disk.threshold() == 0
                 ? "The kubelet has no eviction threshold for " + disk.signal().key + "."
-                : (disk.isAssumed() ? "By default, the" : "The")
-                        + " kubelet deletes unused images and then evicts pods below " + amount(disk.threshold()) + " ("
+                : lead + " kubelet deletes unused images and then evicts pods below " + amount(disk.threshold()) + " ("
                         + disk.signal().key + ").";
-        return problem.evidence("The disk has " + amount(disk.available()) + " of " + amount(disk.capacity())
-                        + " available. " + rule)
-                .evidence(
-                        outlook == null || isBelowThreshold()
-                                ? ""
-                                : DiskWords.growth(disk.taken(), disk.signal().isInodes())
-                                        + " At this rate, "
-                                        + (disk.threshold() == 0 ? "the disk is full " : "it reaches the threshold ")
-                                        + DiskWords.in(outlook.left()) + ".")
-                .evidence(users());
+        problem.evidence(
+                "The disk has " + amount(disk.available()) + " of " + amount(disk.capacity()) + " available. " + rule);
+        if (outlook != null && !isBelowThreshold()) {
+            String event = disk.threshold() == 0 ? "the disk is full " : "it reaches the threshold ";
+            problem.evidence(DiskWords.growth(disk.taken(), disk.signal().isInodes()) + " At this rate, " + event
+                    + DiskWords.in(outlook.left()) + ".");
+        }
+        return problem.evidence(largestUsersSentence());
     }
 
-    private String users() {
+    private String largestUsersSentence() {
         List<String> users = pods.stream()
                 .filter(pod -> isCausedBy(pod) || disk.useOf(pod).amount() >= MIN_LISTED_SHARE * disk.capacity())
                 .sorted(Comparator.comparing((PodDisk pod) -> !isCausedBy(pod))

@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What the checks of disk space have in common. */
+/** The lookups, phrases and severities that the checks of disk space share. */
 final class DiskWords {
     private static final int MAX_PARTS = 3;
 
     private DiskWords() {}
 
-    static @Nullable PodDisk measured(Facts facts) {
+    static @Nullable PodDisk podDiskOrNull(Facts facts) {
         return facts.diskSpace() == null || facts.pod() == null
                 ? null
                 : facts.diskSpace().pods().get(facts.pod().uid());
@@ -54,13 +54,13 @@ final class DiskWords {
                         + duration(Duration.ofSeconds(use.seconds())) + ".";
     }
 
-    /** A measurement is up to two minutes old. */
+    /** Formats the time left. Below two minutes it gives no number, because a measurement can be that old. */
     static String in(Duration left) {
         return left.toMinutes() < 2 ? "within minutes" : "in " + GrowthWords.about(left.toSeconds());
     }
 
-    /** Gives the severity of a warning to growth that is due, and otherwise makes it a note. */
-    static Problem.Builder weigh(Problem.Builder problem, Use.Outlook outlook) {
+    /** Makes the problem a warning if the growth is urgent, and otherwise a note. */
+    static Problem.Builder setSeverityByGrowth(Problem.Builder problem, Use.Outlook outlook) {
         return switch (outlook.urgency()) {
             case WARNING -> problem.severity(outlook.left().toMinutes() < 15 ? Problem.WORST_WARNING : 60);
             case UNCLEAR -> problem.severity(0).suspicion(GrowthWords.UNCLEAR);
@@ -68,16 +68,16 @@ final class DiskWords {
         };
     }
 
-    static String parts(PodDisk pod, Predicate<PodDisk.Part> which) {
+    static String partsSentence(PodDisk pod, Predicate<PodDisk.Part> which) {
         return listed(pod, which).map(parts -> "It has " + parts + ".").orElse("");
     }
 
     /** Names the largest parts, and those that grow. */
     static Optional<String> listed(PodDisk pod, Predicate<PodDisk.Part> which) {
-        long small = pod.sum(which).amount() / 20;
+        long minBytes = pod.sum(which).amount() / 20;
         List<String> parts = pod.parts().stream()
                 .filter(which)
-                .filter(part -> part.use().amount() > small || part.use().perSecond() > 0)
+                .filter(part -> part.use().amount() > minBytes || part.use().perSecond() > 0)
                 .sorted(Comparator.comparingLong(part -> -part.use().amount()))
                 .limit(MAX_PARTS)
                 .map(part -> bytes(part.use().amount()) + " in " + place(part))

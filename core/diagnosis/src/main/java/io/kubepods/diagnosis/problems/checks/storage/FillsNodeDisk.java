@@ -9,6 +9,7 @@ import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.PodDisk;
 import java.util.Set;
 
+/** Reports the pod that causes a shortage of space or inodes on a disk of the node. */
 public final class FillsNodeDisk implements Check {
     @Override
     public Kind kind() {
@@ -24,7 +25,7 @@ public final class FillsNodeDisk implements Check {
     @Override
     public Result run(Facts facts) {
         DiskSpace space = facts.diskSpace();
-        PodDisk pod = DiskWords.measured(facts);
+        PodDisk pod = DiskWords.podDiskOrNull(facts);
         if (space == null || pod == null) {
             return Result.FINE; // NodeDiskShort says what was not checked
         }
@@ -37,17 +38,14 @@ public final class FillsNodeDisk implements Check {
 
     private static Problem.Builder problem(DiskShortage shortage, PodDisk pod) {
         Set<PodDisk.Kind> kinds = shortage.disk().holds();
+        boolean isUrgent = shortage.outlook() != null || shortage.isBelowThreshold();
+        int severityIfClear = isUrgent ? Problem.WORST_WARNING : 60;
         return shortage.describe(Problem.titled("fills " + shortage.name() + ": it uses " + shortage.use(pod))
                         .evidence(
                                 shortage.disk().signal().isInodes()
                                         ? "Each file and directory takes an inode."
-                                        : DiskWords.parts(pod, part -> kinds.contains(part.kind()))))
-                .severity(
-                        shortage.isUnclear()
-                                ? 0
-                                : shortage.outlook() != null || shortage.isBelowThreshold()
-                                        ? Problem.WORST_WARNING
-                                        : 60)
+                                        : DiskWords.partsSentence(pod, part -> kinds.contains(part.kind()))))
+                .severity(shortage.isUnclear() ? 0 : severityIfClear)
                 .suspicion(shortage.isUnclear() ? GrowthWords.UNCLEAR : null)
                 .fix(
                         "Let it write less or delete old files, or move them to a PersistentVolumeClaim. Set requests.ephemeral-storage and"

@@ -13,20 +13,20 @@ import java.util.List;
 public final class LastDiskUse {
     private LastDiskUse() {}
 
-    /** @param ends the terminations, including the problem's own */
-    public static Problem addTo(Problem problem, List<Termination> ends, DiskSpace space) {
-        for (Termination end : ends) {
-            Lifecycle.Disruption disruption = end.disruption();
+    /** Returns the problem with the disk use as evidence. The terminations must include the problem's own. */
+    public static Problem addTo(Problem problem, List<Termination> terminations, DiskSpace space) {
+        for (Termination termination : terminations) {
+            Lifecycle.Disruption disruption = termination.disruption();
             PodDisk pod =
-                    space.pods().getOrDefault(end.podUid(), space.departed().get(end.podUid()));
+                    space.pods().getOrDefault(termination.podUid(), space.departed().get(termination.podUid()));
             boolean isForDisk = disruption != null && "ephemeral-storage".equals(disruption.resource());
             if (isForDisk
-                    && end.time().equals(problem.time())
+                    && termination.time().equals(problem.time())
                     && pod != null
-                    && pod.time().isBefore(end.time())) {
+                    && pod.time().isBefore(termination.time())) {
                 return problem.toBuilder()
                         .evidence("It used " + HumanUnits.bytes(pod.bytes()) + " when it was last measured, "
-                                + HumanUnits.duration(Duration.between(pod.time(), end.time())) + " earlier"
+                                + HumanUnits.duration(Duration.between(pod.time(), termination.time())) + " earlier"
                                 + DiskWords.listed(pod, _ -> true)
                                         .map(parts -> ": " + parts)
                                         .orElse("") + ".")

@@ -10,6 +10,7 @@ import io.kubepods.measure.storage.PodDisk;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
+/** Reports a pod that may be evicted, or cannot write, because others fill a disk of its node. */
 public final class NodeDiskShort implements Check {
     @Override
     public Kind kind() {
@@ -30,12 +31,12 @@ public final class NodeDiskShort implements Check {
         if (space.disks().isEmpty()) {
             return DiskWords.notMeasured(facts);
         }
-        PodDisk pod = DiskWords.measured(facts);
+        PodDisk pod = DiskWords.podDiskOrNull(facts);
         if (pod != null && DiskShortage.all(space).anyMatch(shortage -> shortage.isCausedBy(pod))) {
             return Result.FINE; // FillsNodeDisk reports it
         }
         // The kubelet measures disks and pods at different times. So one reading can show a full disk without the pod
-        // that has just filled it, or has just ended.
+        // that has just filled it, or has just terminated.
         DiskSpace before = space.before();
         boolean lasts = before == null || DiskShortage.all(before).anyMatch(shortage -> isAtRisk(facts, shortage, pod));
         return DiskShortage.all(space)
@@ -49,9 +50,10 @@ public final class NodeDiskShort implements Check {
     private static Problem problem(DiskShortage shortage, boolean lasts) {
         boolean hasCause = shortage.pods().stream().anyMatch(shortage::isCausedBy);
         String what = shortage.disk().signal().isInodes() ? "inodes" : "space";
+        int severityIfNotFull = lasts ? 40 : 0;
         return shortage.describe(Problem.titled(
                         shortage.name() + (shortage.isFull() ? " is out of " : " is running out of ") + what))
-                .severity(shortage.isFull() ? Problem.WORST_WARNING : lasts ? 40 : 0)
+                .severity(shortage.isFull() ? Problem.WORST_WARNING : severityIfNotFull)
                 .fix(
                         hasCause
                                 ? "Stop or limit the pod that fills the disk, or enlarge the disk."
@@ -60,10 +62,10 @@ public final class NodeDiskShort implements Check {
                 .build();
     }
 
+    /** Returns true if the kubelet may evict this pod for the shortage, and would not first evict a pod at fault. */
     private static boolean isAtRisk(Facts facts, DiskShortage shortage, @Nullable PodDisk pod) {
         NodeDisk disk = shortage.disk();
-        // By default, the kubelet deletes images only when 15 % are left. So healthy nodes come close to this
-        // threshold.
+        // By default, the kubelet deletes images only when 15 % are left. So healthy nodes get near this threshold.
         boolean isRoutine = disk.signal() == NodeDisk.Signal.IMAGE_BYTES
                 && shortage.outlook() == null
                 && (disk.isAssumed() || !shortage.isBelowThreshold());
@@ -71,13 +73,13 @@ public final class NodeDiskShort implements Check {
         boolean isWithinRequest = pod != null
                 && !disk.signal().isInodes()
                 && pod.bytes() <= pod.spec().request();
-        boolean isCauseFirst = shortage.pods().stream()
+        boolean isCauseEvictedFirst = shortage.pods().stream()
                 .filter(other -> shortage.isCausedBy(other) && !other.priority().isCritical())
                 .anyMatch(cause -> isWithinRequest
                         || cause.priority().value() <= facts.spec().priority().value());
         return !isRoutine
                 && !shortage.isUnclear()
-                && !isCauseFirst
+                && !isCauseEvictedFirst
                 && !facts.spec().priority().isCritical();
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Raises the limits of storage. No measurement says how much a program will write, so a step doubles the limit. */
 public final class StorageFixes {
-    private static final long LEAST_STEP_ON_DISK = 100L << 20;
+    private static final long MIN_DISK_STEP_BYTES = 100L << 20;
     private static final String OR_LESS = ". If that fills too, let it write less or delete old files.";
 
     /** The messages of pkg/kubelet/eviction/helpers.go, 1.34. */
@@ -21,7 +21,7 @@ public final class StorageFixes {
 
     private StorageFixes() {}
 
-    /** Changes nothing unless the kubelet's message names a limit of the pod. */
+    /** Sets the fix that raises the limit which the kubelet's message names. Changes nothing if it names none. */
     public static void afterEviction(Problem.Builder problem, String message, StorageSpec spec) {
         Matcher limit = EVICTION.matcher(message);
         if (!limit.find()) {
@@ -35,13 +35,13 @@ public final class StorageFixes {
                 .forEach(each -> ofVolume(problem, each));
     }
 
-    /** @param name null for the pod's limit, which is raised in the container with the highest one */
+    /** Raises the named container's limit. Null means the pod's limit, raised in the container with the highest. */
     static Problem.Builder ofContainer(Problem.Builder problem, StorageSpec spec, @Nullable String name) {
         return new TreeMap<>(spec.containerLimits())
                 .entrySet().stream()
                         .filter(each -> name == null || each.getKey().equals(name))
                         .max(Map.Entry.comparingByValue())
-                        .map(each -> edit(
+                        .map(each -> raiseOnDisk(
                                 each.getKey(),
                                 "limits.ephemeral-storage",
                                 each.getValue(),
@@ -56,18 +56,18 @@ public final class StorageFixes {
         boolean isInMemory = volume.medium() == StorageSpec.Medium.MEMORY;
         Edit edit = isInMemory
                 ? Edit.of(field, QuantityText.bytes(size), QuantityText.bytes(2 * size))
-                : edit(null, field, size, size);
+                : raiseOnDisk(null, field, size, size);
         return problem.fix(
                 "Raise the sizeLimit of volume " + volume.name() + edit.range()
                         + (isInMemory ? ", or delete files. Its files also count against the memory limit." : OR_LESS),
                 edit);
     }
 
-    private static Edit edit(@Nullable String container, String field, long bytes, long step) {
+    private static Edit raiseOnDisk(@Nullable String container, String field, long bytes, long stepBytes) {
         return new Edit(
                 container,
                 field,
                 QuantityText.bytes(bytes),
-                QuantityText.bytes(bytes + Math.max(step, LEAST_STEP_ON_DISK)));
+                QuantityText.bytes(bytes + Math.max(stepBytes, MIN_DISK_STEP_BYTES)));
     }
 }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The three limits of localStorageEviction in pkg/kubelet/eviction/eviction_manager.go. */
+/** Reports a pod near a storage limit at which the kubelet evicts it. */
 public final class StorageNearLimit implements Check {
     /** By default, the kubelet rotates a log at 10Mi, and leaves the last rotated file uncompressed. */
     private static final long ROTATED_LOG_BYTES = 20 << 20;
@@ -36,7 +36,8 @@ public final class StorageNearLimit implements Check {
     }
 
     /**
-     * @param name as in the title
+     * One storage limit, with its use and its fix. The name is for the title, and the rule is a sentence of evidence.
+     *
      * @param counts the parts that the kubelet compares with the limit
      */
     private record Limit(
@@ -71,7 +72,7 @@ public final class StorageNearLimit implements Check {
             return Result.FINE;
         }
         DiskSpace space = facts.diskSpace();
-        PodDisk pod = DiskWords.measured(facts);
+        PodDisk pod = DiskWords.podDiskOrNull(facts);
         if (space == null || pod == null) {
             return DiskWords.notMeasured(facts);
         }
@@ -94,33 +95,37 @@ public final class StorageNearLimit implements Check {
     }
 
     private static Problem.Builder problem(PodDisk pod, List<Limit> near) {
-        Limit first = near.getFirst();
-        Use.Outlook outlook = first.use().outlook(first.bytes());
-        Problem.Builder problem = Problem.titled("uses " + first.usage()
+        Limit worst = near.getFirst();
+        Use.Outlook outlook = worst.use().outlook(worst.bytes());
+        Problem.Builder problem = Problem.titled("uses " + worst.usage()
                         + (outlook == null ? "" : ", and at this rate is evicted " + DiskWords.in(outlook.left())))
-                .severity(60 * Math.min(1, first.share()))
-                .evidence(DiskWords.growth(first.use(), false))
-                .evidence(DiskWords.parts(pod, first.counts()))
+                .severity(60 * Math.min(1, worst.share()))
+                .evidence(DiskWords.growth(worst.use(), false))
+                .evidence(DiskWords.partsSentence(pod, worst.counts()))
                 .evidence("The kubelet evicts the pod above this limit.")
-                .evidence(first.rule());
-        first.fix().accept(problem);
+                .evidence(worst.rule());
+        worst.fix().accept(problem);
         near.stream().skip(1).limit(2).forEach(other -> problem.evidence("It also uses " + other.usage() + "."));
-        return outlook != null && (outlook.isWarning() || first.isNote()) ? DiskWords.weigh(problem, outlook) : problem;
+        return outlook != null && (outlook.isWarning() || worst.isNote())
+                ? DiskWords.setSeverityByGrowth(problem, outlook)
+                : problem;
     }
 
+    /** Returns the limits of the pod, its containers and its emptyDir volumes. */
     private static List<Limit> limits(Facts facts, DiskSpace space, PodDisk pod) {
+        // These are the three limits of localStorageEviction in pkg/kubelet/eviction/eviction_manager.go.
         StorageSpec spec = pod.spec();
         List<Limit> limits = new ArrayList<>();
         if (spec.limit() > 0) {
             Use parts = use(pod, _ -> true, spec.limit());
-            boolean isPartial = facts.spec().containers().stream()
+            boolean hasUnlimitedContainer = facts.spec().containers().stream()
                     .anyMatch(each -> !spec.containerLimits().containsKey(each.name()));
             limits.add(new Limit(
                     "its ephemeral-storage limit",
                     spec.limit(),
                     new Use(pod.bytes(), parts.perSecond(), parts.seconds()),
                     _ -> true,
-                    isPartial
+                    hasUnlimitedContainer
                             ? "The limit is the sum of the containers' limits. Files of containers without one count against it too."
                             : "",
                     problem -> StorageFixes.ofContainer(problem, spec, null)));
@@ -155,10 +160,10 @@ public final class StorageNearLimit implements Check {
         return limits;
     }
 
-    /** Logs count as growth only if they reach the limit before the kubelet rotates them. */
-    private static Use use(PodDisk pod, Predicate<Part> counts, long limit) {
+    /** Sums the use of these parts. Logs count as growth only if they reach the limit before they are rotated. */
+    private static Use use(PodDisk pod, Predicate<Part> counts, long limitBytes) {
         Use files = pod.sum(counts.and(part -> part.kind() != PodDisk.Kind.LOGS));
         Use logs = pod.sum(counts.and(part -> part.kind() == PodDisk.Kind.LOGS));
-        return files.plus(limit - files.amount() < ROTATED_LOG_BYTES ? logs : logs.withoutGrowth());
+        return files.plus(limitBytes - files.amount() < ROTATED_LOG_BYTES ? logs : logs.withoutGrowth());
     }
 }

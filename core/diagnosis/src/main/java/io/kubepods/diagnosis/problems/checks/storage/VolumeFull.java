@@ -21,11 +21,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/** Reports a PersistentVolumeClaim or a memory volume that is nearly full, or will be full soon. */
 public final class VolumeFull implements Check {
-    private static final double NEARLY_FULL = 0.95;
-    private static final double FULL = 0.995;
+    private static final double NEARLY_FULL_SHARE = 0.95;
+    private static final double FULL_SHARE = 0.995;
 
-    /** Tokens and secrets are in tmpfs too, and could be taken for the files of a smaller volume. */
+    /** The smallest volume to suspect. Tokens and secrets are in tmpfs too, and could be taken for its files. */
     private static final long MIN_SUSPECTED_BYTES = 4 << 20;
 
     private static final String EFFECT = "Writes to a full volume fail with \"No space left on device\".";
@@ -49,18 +50,21 @@ public final class VolumeFull implements Check {
                 .filter(StorageSpec.Volume::hasFixedSize)
                 .map(StorageSpec.Volume::name)
                 .toList();
-        PodDisk pod = DiskWords.measured(facts);
-        if (names.isEmpty() || pod == null) {
-            return names.isEmpty() ? Result.FINE : withoutMeasurement(facts, volumes);
+        PodDisk pod = DiskWords.podDiskOrNull(facts);
+        if (names.isEmpty()) {
+            return Result.FINE;
+        }
+        if (pod == null) {
+            return suspectFromShmem(facts, volumes);
         }
         List<Problem> found = pod.fixedVolumes().stream()
                 .flatMap(volume -> Stream.concat(
-                        problem(volume, volume.use(), volume.size(), false),
-                        problem(volume, volume.inodes(), volume.maxInodes(), true)))
+                        problemIfFilling(volume, volume.use(), volume.size(), /* isInodes= */ false),
+                        problemIfFilling(volume, volume.inodes(), volume.maxInodes(), /* isInodes= */ true)))
                 .sorted(Comparator.comparingInt(Problem::severity).reversed())
                 .toList();
         boolean hasProblem = !found.isEmpty() && !found.getFirst().isNote();
-        Result byKernel = !hasProblem && hasJustExited(facts) ? withoutMeasurement(facts, volumes) : Result.FINE;
+        Result byKernel = !hasProblem && hasJustExited(facts) ? suspectFromShmem(facts, volumes) : Result.FINE;
         if (byKernel.problem() != null) {
             return byKernel;
         }
@@ -80,7 +84,7 @@ public final class VolumeFull implements Check {
                 .orElse(Result.FINE);
     }
 
-    /** The last measurement may be from before the write that ended a container. */
+    /** Returns true if a container has just exited. The last measurement may be older than the write that failed. */
     private static boolean hasJustExited(Facts facts) {
         Pod pod = facts.pod();
         return pod != null
@@ -89,8 +93,9 @@ public final class VolumeFull implements Check {
                         .isPresent();
     }
 
-    /** The kernel counts the files of all tmpfs mounts together with shared memory. A volume at /dev/shm has a check of its own. */
-    private static Result withoutMeasurement(Facts facts, List<StorageSpec.Volume> volumes) {
+    /** Suspects that the pod's only memory volume is full, if the pod's shmem is about as large as that volume. */
+    private static Result suspectFromShmem(Facts facts, List<StorageSpec.Volume> volumes) {
+        // The kernel counts all tmpfs files together with shared memory. A volume at /dev/shm has a check of its own.
         List<StorageSpec.Volume> inMemory = volumes.stream()
                 .filter(each -> each.medium() == StorageSpec.Medium.MEMORY)
                 .toList();
@@ -118,13 +123,13 @@ public final class VolumeFull implements Check {
         return shm != null && (shm.isVolume() || shm.usedShare() > 0.5);
     }
 
-    private static Stream<Problem> problem(PodDisk.FixedVolume volume, Use use, long size, boolean isInodes) {
+    private static Stream<Problem> problemIfFilling(PodDisk.FixedVolume volume, Use use, long size, boolean isInodes) {
         Use.Outlook outlook = use.outlook(size);
-        boolean isNearlyFull = use.amount() >= NEARLY_FULL * size;
+        boolean isNearlyFull = use.amount() >= NEARLY_FULL_SHARE * size;
         if (size <= 0 || (!isNearlyFull && outlook == null)) {
             return Stream.empty();
         }
-        boolean isFull = use.amount() >= FULL * size;
+        boolean isFull = use.amount() >= FULL_SHARE * size;
         boolean isClaim = !volume.claim().isEmpty();
         String state = outlook == null ? "is nearly full" : "is full " + DiskWords.in(outlook.left()) + " at this rate";
         Problem.Builder problem = Problem.titled(
@@ -141,7 +146,7 @@ public final class VolumeFull implements Check {
                     problem, new StorageSpec.Volume(volume.name(), StorageSpec.Medium.MEMORY, volume.size()));
         }
         if (outlook != null && !isFull && (outlook.isWarning() || !isNearlyFull)) {
-            DiskWords.weigh(problem, outlook);
+            DiskWords.setSeverityByGrowth(problem, outlook);
         }
         return Stream.of(problem.build());
     }
