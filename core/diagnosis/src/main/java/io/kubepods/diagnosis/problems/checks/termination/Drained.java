@@ -8,6 +8,7 @@ import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 
+/** Reports a pod that was removed through the eviction API, as by kubectl drain. */
 public final class Drained implements Check {
     private static final String FIX = "This is usually planned. A PodDisruptionBudget limits how many pods go at once.";
 
@@ -19,8 +20,8 @@ public final class Drained implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Termination end = Objects.requireNonNull(facts.end());
-        if (end.cause() != TerminationCause.DRAINED) {
+        Termination termination = Objects.requireNonNull(facts.end());
+        if (termination.cause() != TerminationCause.DRAINED) {
             return Result.FINE;
         }
         Problem.Builder problem = Problem.titled("drained through the eviction API")
@@ -28,6 +29,6 @@ public final class Drained implements Check {
                 .evidence("kubectl drain, autoscalers and deschedulers use this API.")
                 .fix(FIX)
                 .fixedBy(Problem.OPERATOR);
-        return Result.of(GracePeriodExceeded.addTo(problem, end));
+        return Result.of(GracePeriodExceeded.addTo(problem, termination));
     }
 }

@@ -10,11 +10,13 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
 import io.kubepods.termination.Shortage;
+import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import io.kubepods.model.kubelet.Lifecycle;
 import java.util.Objects;
 
+/** Reports a pod that the kubelet has evicted, with the resource that was short. */
 public final class Evicted implements Check {
     public static final String ID = "evicted";
 
@@ -31,13 +33,13 @@ public final class Evicted implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Termination end = Objects.requireNonNull(facts.end());
-        Lifecycle.Disruption disruption = end.disruption();
-        if (end.cause() != TerminationCause.EVICTED || disruption == null) {
+        Termination termination = Objects.requireNonNull(facts.end());
+        Lifecycle.Disruption disruption = termination.disruption();
+        if (termination.cause() != TerminationCause.EVICTED || disruption == null) {
             return Result.FINE;
         }
         Problem.Builder problem = switch (Objects.requireNonNullElse(disruption.resource(), "")) {
-            case "memory" -> forMemory(end, disruption);
+            case "memory" -> forMemory(termination, disruption);
             case "ephemeral-storage", "inodes" -> forStorage(disruption);
             case "pids" ->
                 Problem.titled("evicted because the node was short of process ids")
@@ -78,8 +80,8 @@ public final class Evicted implements Check {
                 .fix(writeLess + ", or raise its limits.ephemeral-storage or the volume's sizeLimit.");
     }
 
-    private static Problem.Builder forMemory(Termination end, Lifecycle.Disruption disruption) {
-        Shortage shortage = end.shortage();
+    private static Problem.Builder forMemory(Termination termination, Lifecycle.Disruption disruption) {
+        Shortage shortage = termination.shortage();
         String signal = shortage == null || shortage.signal() == null ? "Available memory" : shortage.signal();
         Problem.Builder problem = Problem.titled("evicted because the node was short of memory")
                 .fix(
@@ -91,12 +93,13 @@ public final class Evicted implements Check {
             problem.evidence(signal + " was " + bytes(disruption.available()) + ", below the threshold of "
                     + bytes(disruption.threshold()) + ".");
         }
-        if (shortage != null && end.containers().isEmpty()) {
+        if (shortage != null && termination.containers().isEmpty()) {
             problem.evidence("None of its containers was running, and the kubelet evicts such pods first.");
         }
-        end.containers()
-                .forEach(each -> problem.evidence(
-                        GrowthEvidence.sentence(end, each, end.containers().size() > 1)));
-        return ShortageEvidence.add(problem, end);
+        boolean hasSeveral = termination.containers().size() > 1;
+        for (TerminatedContainer each : termination.containers()) {
+            problem.evidence(GrowthEvidence.sentence(termination, each, hasSeveral));
+        }
+        return ShortageEvidence.add(problem, termination);
     }
 }

@@ -26,8 +26,10 @@ public final class ExitCodes {
     private ExitCodes() {}
 
     /**
+     * Adds the suspicion and the fix for an exit code with a known meaning.
+     *
      * @param runtime a name of {@link RuntimeFacts}; null if it is unknown
-     * @param mayHaveFilledHeap by the memory that it used; null if that is not known
+     * @param mayHaveFilledHeap true if the container used enough memory for a full heap; null if unknown
      */
     public static Problem.Builder explain(
             Problem.Builder problem, int code, @Nullable String runtime, @Nullable Boolean mayHaveFilledHeap) {
@@ -52,7 +54,7 @@ public final class ExitCodes {
                 && RuntimeFacts.NODE.equals(runtime)
                 && !Boolean.FALSE.equals(mayHaveFilledHeap)) {
             problem.title("failed with exit code " + code);
-            // Native modules also end with SIGSEGV, so that code alone says nothing.
+            // Native modules also crash with SIGSEGV, so that code alone says nothing.
             if (code == SIGABRT || mayHaveFilledHeap != null) {
                 problem.suspicion("Node.js ran out of heap. It then aborts with 134, or with 139 if it is process 1.")
                         .cause(Cause.of(Cause.Kind.HEAP_EXHAUSTED))

@@ -19,22 +19,21 @@ import org.jspecify.annotations.Nullable;
 
 /** What the status and the kernel's counters say about the exit of one container. */
 final class ExitEvidence {
-
     private static final Map<Integer, String> SIGNALS = Map.of(
             129, "SIGHUP", 130, "SIGINT", 132, "SIGILL", 134, "SIGABRT", 135, "SIGBUS", 136, "SIGFPE", 137, "SIGKILL",
             139, "SIGSEGV", 143, "SIGTERM");
 
     private ExitEvidence() {}
 
-    /** Returns the container whose own end this is, if the cause is one of these; otherwise null. */
+    /** Returns the terminated container if the termination has one of these causes; otherwise null. */
     static @Nullable TerminatedContainer container(Facts facts, TerminationCause... causes) {
-        Termination end = Objects.requireNonNull(facts.end());
-        return List.of(causes).contains(end.cause()) && !end.containers().isEmpty()
-                ? end.containers().getFirst()
+        Termination termination = Objects.requireNonNull(facts.end());
+        return List.of(causes).contains(termination.cause()) && !termination.containers().isEmpty()
+                ? termination.containers().getFirst()
                 : null;
     }
 
-    /** "with exit code 137 (SIGKILL)", or "" if the status has none. */
+    /** Returns " with exit code 137 (SIGKILL)", or "" if the status has no exit code. */
     static String withCode(TerminatedContainer container) {
         ContainerExit exit = container.exit();
         return exit == null || exit.isLost() ? "" : " with " + code(exit);
@@ -45,6 +44,7 @@ final class ExitEvidence {
         return "exit code " + exit.code() + (signal == null ? "" : " (" + signal + ")");
     }
 
+    /** Adds how long the container ran, any rule that restarts the whole pod, and what is known about OOM kills. */
     static Problem.Builder add(Problem.Builder problem, Facts facts, TerminatedContainer container) {
         Instant startedAt = container.startedAt();
         if (startedAt != null && startedAt.isAfter(Instant.EPOCH)) {
@@ -56,20 +56,20 @@ final class ExitEvidence {
         }
         return exit == null || exit.isLost()
                 ? problem
-                : problem.evidence(kernel(Objects.requireNonNull(facts.end()), container, exit));
+                : problem.evidence(oomKillSentence(Objects.requireNonNull(facts.end()), container, exit));
     }
 
-    /** Compares the status with the kernel's counters. */
-    private static String kernel(Termination end, TerminatedContainer container, ContainerExit exit) {
-        OomIncident earlier = end.oom();
+    /** Compares the status with the kernel's counters of OOM kills. Returns "" if there is nothing to say. */
+    private static String oomKillSentence(Termination termination, TerminatedContainer container, ContainerExit exit) {
+        OomIncident earlier = termination.oom();
         if (earlier != null) {
             return (exit.isOomKilled() ? "Its status says OOMKilled, but it" : "It") + " had survived an OOM kill "
-                    + duration(Duration.between(earlier.time(), end.time())) + " before.";
+                    + duration(Duration.between(earlier.time(), termination.time())) + " before.";
         }
         if (exit.isOomKilled()) {
             return "Its status says OOMKilled, but the OOM killer leaves exit code 137. It may have killed another process of the container earlier.";
         }
-        if (end.cause() != TerminationCause.KILLED) {
+        if (termination.cause() != TerminationCause.KILLED) {
             return "";
         }
         Long kills = container.earlierOomKills();

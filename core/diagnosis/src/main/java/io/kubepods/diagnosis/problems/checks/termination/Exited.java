@@ -12,6 +12,7 @@ import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+/** Reports a container that exited with code 0, although it should keep running. */
 public final class Exited implements Check {
     public static final String ID = "exited";
 
@@ -40,10 +41,10 @@ public final class Exited implements Check {
         return Result.of(ExitEvidence.add(problem, facts, container));
     }
 
-    /** True if the kubelet's back-off grows with this exit. A worker that ends itself after a longer run is restarted at once. */
-    private static boolean wasBrief(Termination end) {
-        return end.containers().stream()
+    /** Returns true if this exit makes the kubelet's back-off grow. After a longer run, the restart is immediate. */
+    private static boolean wasBrief(Termination termination) {
+        return termination.containers().stream()
                 .flatMap(each -> Stream.ofNullable(each.startedAt()))
-                .anyMatch(start -> start.plus(Recovery.LOOP_OVER).isAfter(end.time()));
+                .anyMatch(start -> start.plus(Recovery.LOOP_OVER).isAfter(termination.time()));
     }
 }

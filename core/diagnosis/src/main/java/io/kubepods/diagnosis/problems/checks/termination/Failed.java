@@ -15,16 +15,17 @@ import io.kubepods.model.runtime.Heap;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/** Reports a container that exited with an error, and suspects a cause by its exit code or its earlier problems. */
 public final class Failed implements Check {
     public static final String ID = "error";
 
     static final int SEVERITY = 80;
 
     /** We assume that V8 gives its heap half of the memory limit, but at most this much. */
-    private static final long LARGE_HEAP = 2L << 30;
+    private static final long MAX_DEFAULT_HEAP_BYTES = 2L << 30;
 
-    /** A heap can fill between the samples of a shorter history. */
-    private static final int LEAST_SECONDS = 10;
+    /** The shortest history that can rule out a full heap. A heap can fill between the samples of a shorter one. */
+    private static final int MIN_HISTORY_SECONDS = 10;
 
     @Override
     public Kind kind() {
@@ -60,13 +61,14 @@ public final class Failed implements Check {
         return Result.of(LimitEvidence.add(ExitEvidence.add(problem, facts, container), facts));
     }
 
+    /** Returns true if the working set reached half of the heap's size; null if the history is too short to tell. */
     private static @Nullable Boolean mayHaveFilledHeap(@Nullable Growth memory, Measurements measured) {
         Heap heap = measured.runtimeOrUnknown().heap();
-        long limit = Objects.requireNonNullElse(measured.memory().limitBytes(), Long.MAX_VALUE);
-        long size = heap == null ? Math.min(limit / 2, LARGE_HEAP) : heap.bytes();
-        if (memory != null && memory.toBytes() >= size / 2) {
+        long limitBytes = Objects.requireNonNullElse(measured.memory().limitBytes(), Long.MAX_VALUE);
+        long heapBytes = heap == null ? Math.min(limitBytes / 2, MAX_DEFAULT_HEAP_BYTES) : heap.bytes();
+        if (memory != null && memory.toBytes() >= heapBytes / 2) {
             return true;
         }
-        return (memory == null || memory.seconds() < LEAST_SECONDS) ? null : false;
+        return (memory == null || memory.seconds() < MIN_HISTORY_SECONDS) ? null : false;
     }
 }

@@ -6,6 +6,7 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.termination.Termination;
 import java.util.Objects;
 
+/** Reports a container of a deleted pod that was killed, because it still ran after its grace period. */
 public final class GracePeriodExceeded implements Check {
     public static final String ID = "grace_period_exceeded";
 
@@ -25,20 +26,20 @@ public final class GracePeriodExceeded implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Termination end = Objects.requireNonNull(facts.end());
-        if (!end.isSlowDeletion()) {
+        Termination termination = Objects.requireNonNull(facts.end());
+        if (!termination.isSlowDeletion()) {
             return Result.FINE;
         }
         return Result.of(Problem.titled("killed after its grace period of "
-                        + end.containers().getFirst().gracePeriodSeconds() + " s")
+                        + termination.containers().getFirst().gracePeriodSeconds() + " s")
                 .severity(15)
                 .evidence("The pod was deleted, and the container did not end in time after SIGTERM.")
                 .fix(FIX));
     }
 
-    /** For a pod that was deleted for a reason of its own. */
-    static Problem.Builder addTo(Problem.Builder problem, Termination end) {
-        end.containers().stream()
+    /** Adds the containers that were killed after their grace period to another problem, such as a drain. */
+    static Problem.Builder addTo(Problem.Builder problem, Termination termination) {
+        termination.containers().stream()
                 .filter(each -> each.gracePeriodSeconds() != null)
                 .forEach(each -> problem.evidence("Container " + each.container()
                         + " did not end after SIGTERM, and was killed after its grace period of "

@@ -13,26 +13,28 @@ import io.kubepods.measure.history.Growth;
 import io.kubepods.measure.history.Series;
 import io.kubepods.model.runtime.ThreadUse;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How a container's memory developed before its end. */
+/** Describes how a container's memory developed before its termination. */
 final class GrowthEvidence {
     private static final int SUDDEN_SECONDS = 20;
 
-    /** A JVM with a full heap is at its CPU limit too, but only for about its last 45 s. */
+    /** The time at a CPU limit that suggests a queue. A JVM with a full heap is there only for about its last 45 s. */
     private static final int QUEUE_SECONDS = 120;
 
-    /** Of the 12 values in that time. The last one is cut short, and a busy node can lower another. */
+    /** How many of its 12 values must be at the limit. The last is cut short, and a busy node can lower one. */
     private static final int QUEUE_VALUES = 10;
 
     private static final int AT_LIMIT_PERCENT = 90;
 
     private GrowthEvidence() {}
 
-    static String sentence(Termination end, TerminatedContainer container, boolean isOneOfSeveral) {
-        Trend trend = trend(end, container);
+    /** Returns a sentence on the steady growth, or else on the last change of the working set; "" if unknown. */
+    static String sentence(Termination termination, TerminatedContainer container, boolean isOneOfSeveral) {
+        Trend trend = steadyGrowth(termination, container);
         if (trend != null) {
             return (isOneOfSeveral ? "The memory of " + container.container() : "Its memory") + " "
                     + GrowthWords.history(trend) + ", by " + GrowthWords.rate(trend) + ".";
@@ -54,25 +56,25 @@ final class GrowthEvidence {
     }
 
     /** True if steady growth has filled the limit of an OOM kill. */
-    static boolean mayLeak(Termination end) {
-        OomIncident oom = end.oom();
-        Trend trend =
-                end.containers().isEmpty() ? null : trend(end, end.containers().getFirst());
+    static boolean mayLeak(Termination termination) {
+        OomIncident oom = termination.oom();
+        List<TerminatedContainer> containers = termination.containers();
+        Trend trend = containers.isEmpty() ? null : steadyGrowth(termination, containers.getFirst());
         if (oom == null
                 || trend == null
                 || !Value.isNumber(oom.limitBytes())
-                || end.workloadOrNone().runsGuest()) {
+                || termination.workloadOrNone().runsGuest()) {
             return false;
         }
         return 2 * trend.peakBytes() >= oom.limitBytes() && !Value.isNumber(oom.unattributedBytes());
     }
 
     /** True if a CPU limit has held the container back in its last minutes, and a garbage collector does not explain that. */
-    static boolean mayQueueWork(Termination end) {
-        boolean wasCollecting = end.measurements().stream()
+    static boolean mayQueueWork(Termination termination) {
+        boolean wasCollecting = termination.measurements().stream()
                 .flatMap(each -> Stream.ofNullable(each.runtimeOrUnknown().threads()))
                 .anyMatch(ThreadUse::isCollectorBusy);
-        return !wasCollecting && end.history().stream().anyMatch(each -> wasAtLimit(each.throttledPercent()));
+        return !wasCollecting && termination.history().stream().anyMatch(each -> wasAtLimit(each.throttledPercent()));
     }
 
     private static boolean wasAtLimit(Series percent) {
@@ -82,12 +84,12 @@ final class GrowthEvidence {
         return count >= QUEUE_VALUES;
     }
 
-    /** Returns null also if a jump at the end was larger than the steady growth. */
-    private static @Nullable Trend trend(Termination end, TerminatedContainer container) {
+    /** Returns the steady growth before the termination; null without any, or if a final jump was larger. */
+    private static @Nullable Trend steadyGrowth(Termination termination, TerminatedContainer container) {
         Growth last = container.memory();
-        long jump = last != null && last.shape().is(Growth.Shape.JUMP) ? last.toBytes() - last.fromBytes() : 0;
-        return end.trendOf(container.container())
-                .filter(trend -> trend.toBytes() - trend.fromBytes() > jump)
+        long jumpBytes = last != null && last.shape().is(Growth.Shape.JUMP) ? last.toBytes() - last.fromBytes() : 0;
+        return termination.trendOf(container.container())
+                .filter(trend -> trend.toBytes() - trend.fromBytes() > jumpBytes)
                 .orElse(null);
     }
 }

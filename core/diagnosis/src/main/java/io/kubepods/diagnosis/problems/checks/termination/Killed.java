@@ -10,6 +10,7 @@ import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 
+/** Reports a container with the exit code of SIGKILL or SIGTERM, if no earlier check explains that. */
 public final class Killed implements Check {
     public static final String ID = "killed";
 

@@ -9,7 +9,8 @@ import io.kubepods.linux.procfs.InitProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The largest part of the memory at an OOM kill, if that was not the killed process.
+ * The largest part of the memory at an OOM kill, if that was not the killed process. For example, other processes
+ * held 900Mi of 1Gi, and the victim 100Mi. No process was larger than the victim, so there were at least 9 others.
  *
  * @param processes the least number of other processes that held it; null if it is unknown, and for {@link Kind#SHMEM}
  */
@@ -17,13 +18,13 @@ public record LargestPart(Kind kind, long bytes, @Nullable Long processes) {
     public enum Kind {
         /** Files in tmpfs, and shared memory. */
         SHMEM,
-        /** They held more than half of the memory. */
+        /** The container's other processes, which held more than half of the memory. */
         OTHER_PROCESSES
     }
 
-    /** @param adjustment the oom_score_adj with which the container has started */
-    public static @Nullable LargestPart of(Termination end, int adjustment) {
-        OomIncident oom = end.cause() == TerminationCause.OOM ? end.oom() : null;
+    /** Returns the part, or null. {@code adjustment} is the oom_score_adj with which the container has started. */
+    public static @Nullable LargestPart of(Termination termination, int adjustment) {
+        OomIncident oom = termination.cause() == TerminationCause.OOM ? termination.oom() : null;
         if (oom == null || !OomParts.isAtOwnLimit(oom) || mayBeInGvisor(oom)) {
             return null;
         }
@@ -31,8 +32,8 @@ public record LargestPart(Kind kind, long bytes, @Nullable Long processes) {
         OomMemory memory = victim == null ? null : victim.memory();
         long usage = memory == null || memory.usage() <= 0 ? oom.limitBytes() : memory.usage();
         long anon = memory == null ? 0 : Math.max(0, memory.anon());
-        long shmem = OomParts.shmem(end, memory);
-        long others = OomParts.ofOtherProcesses(oom);
+        long shmem = OomParts.shmemBytes(termination, memory);
+        long others = OomParts.otherProcessesBytes(oom);
         if (victim != null && others > usage / 2) {
             long count = leastProcesses(others, victim, adjustment, oom.limitBytes());
             return new LargestPart(Kind.OTHER_PROCESSES, others, count < 2 ? null : count);
@@ -41,22 +42,22 @@ public record LargestPart(Kind kind, long bytes, @Nullable Long processes) {
         return isLargest && !OomParts.isMapped(shmem, victim) ? new LargestPart(Kind.SHMEM, shmem, null) : null;
     }
 
-    /** All memory of gVisor counts as shared. Its kills are in the pod's sandbox, which is no container. */
+    /** Returns true if the kill may be in gVisor, where all memory counts as shared. */
     private static boolean mayBeInGvisor(OomIncident oom) {
+        // The kills of gVisor are in the pod's sandbox, which is no container.
         OomKill victim = oom.victim();
         return oom.container().isEmpty() || (victim != null && InitProcess.isOfGvisor(victim.command()));
     }
 
-    /**
-     * The kernel kills the largest process, so no other one held more. But each point by which the victim has raised its oom_score_adj counts as a
-     * thousandth of the limit (oom_badness of mm/oom_kill.c).
-     */
+    /** Returns the least number of processes that can have held these bytes; 0 if unknown. */
     private static long leastProcesses(long bytes, OomKill victim, int adjustment, long limit) {
-        long raised = Math.max(adjustment, victim.oomScoreAdj()) - adjustment;
-        double largest = victim.anonRss()
+        // The kernel kills the largest process, so no other one held more. But each point by which the victim has
+        // raised its oom_score_adj counts as a thousandth of the limit (oom_badness of mm/oom_kill.c).
+        long raisedPoints = Math.max(adjustment, victim.oomScoreAdj()) - adjustment;
+        double largestBytes = victim.anonRss()
                 + Math.max(0, victim.fileRss())
                 + Math.max(0, victim.shmemRss())
-                + raised * (limit / 1_000.0);
-        return largest > 0 ? Math.round(bytes / largest) : 0;
+                + raisedPoints * (limit / 1_000.0);
+        return largestBytes > 0 ? Math.round(bytes / largestBytes) : 0;
     }
 }

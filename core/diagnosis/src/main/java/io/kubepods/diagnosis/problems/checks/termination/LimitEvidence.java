@@ -23,8 +23,8 @@ final class LimitEvidence {
     private LimitEvidence() {}
 
     static Problem.Builder add(Problem.Builder problem, Facts facts) {
-        Termination end = Objects.requireNonNull(facts.end());
-        for (Problem before : TerminationProblems.before(end)) {
+        Termination termination = Objects.requireNonNull(facts.end());
+        for (Problem before : TerminationProblems.before(termination)) {
             if (SUSPICIONS.containsKey(before.id())) {
                 return problem.suspicion(SUSPICIONS.get(before.id()))
                         .cause(Cause.UNKNOWN)
@@ -33,7 +33,9 @@ final class LimitEvidence {
             }
         }
         Long shmem = facts.measured().limitsOrUnknown().shmemBytes();
-        if (shmem != null && end.memoryVolumes() == null && SharedMemory.looksFull(shmem, SharedMemory.DEFAULT_BYTES)) {
+        if (shmem != null
+                && termination.memoryVolumes() == null
+                && SharedMemory.looksFull(shmem, SharedMemory.DEFAULT_BYTES)) {
             problem.evidence("It had " + bytes(shmem) + " of tmpfs files and shared memory.")
                     .suspicion("/dev/shm is full. It usually has only 64Mi, whatever the memory limit is.")
                     .cause(Cause.UNKNOWN)

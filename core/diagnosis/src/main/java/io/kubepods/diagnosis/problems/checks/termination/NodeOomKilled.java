@@ -14,6 +14,7 @@ import io.kubepods.termination.TerminationCause;
 import io.kubepods.linux.cgroup.Value;
 import java.util.Objects;
 
+/** Reports an OOM kill because the node, all pods together, or the pod's QoS class ran out of memory. */
 public final class NodeOomKilled implements Check {
     public static final String ID = "node_oom_killed";
 
@@ -31,9 +32,9 @@ public final class NodeOomKilled implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Termination end = Objects.requireNonNull(facts.end());
-        OomIncident oom = end.oom();
-        if (end.cause() != TerminationCause.OOM || oom == null || !oom.cause().isOfNode()) {
+        Termination termination = Objects.requireNonNull(facts.end());
+        OomIncident oom = termination.oom();
+        if (termination.cause() != TerminationCause.OOM || oom == null || !oom.cause().isOfNode()) {
             return Result.FINE;
         }
         String limit = Value.isNumber(oom.limitBytes()) ? " of " + bytes(oom.limitBytes()) : "";
@@ -45,6 +46,6 @@ public final class NodeOomKilled implements Check {
         Problem.Builder problem = Problem.titled(title)
                 .fix("Raise the pods' requests.memory to what they use, so that fewer pods are scheduled to the node.")
                 .fixedBy(Problem.OPERATOR);
-        return Result.of(ShortageEvidence.add(OomEvidence.add(problem, end), end));
+        return Result.of(ShortageEvidence.add(OomEvidence.add(problem, termination), termination));
     }
 }

@@ -11,10 +11,11 @@ import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 
+/** Reports a container that a program on the node killed for memory: Talos' OOM handler, systemd-oomd or earlyoom. */
 public final class OomHandlerKilled implements Check {
     public static final String ID = "oom_handler_killed";
 
-    /** @param log where the handler says why it has acted */
+    /** The texts for one handler. The hint replaces the proof if the kill is unproven. The log says why it acted. */
     private record Words(String name, String proof, String hint, String log, String settings) {}
 
     @Override
@@ -33,7 +34,7 @@ public final class OomHandlerKilled implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Termination end = Objects.requireNonNull(facts.end());
+        Termination termination = Objects.requireNonNull(facts.end());
         TerminatedContainer container = ExitEvidence.container(facts, TerminationCause.KILLED);
         Killer killer = container == null ? null : container.killer();
         if (container == null || killer == null || !killer.isOomHandler()) {
@@ -47,7 +48,7 @@ public final class OomHandlerKilled implements Check {
                                         + words.name)
                 .severity(90)
                 .evidence(killer.isProven() ? words.proof : words.hint);
-        ShortageEvidence.add(ExitEvidence.add(problem, facts, container), end);
+        ShortageEvidence.add(ExitEvidence.add(problem, facts, container), termination);
         return Result.of(problem.suspicion(killer.isProven() ? null : "Only its log can prove that.")
                 .fix("See why it acted: " + words.log
                         + ". If memory was short, give the pods requests.memory that cover their use."

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+/** Reports an OOM kill at the limit of a container, of its pod, or of a cgroup inside the container. */
 public final class OomKilled implements Check {
     public static final String ID = "oom_killed";
 
@@ -37,7 +38,7 @@ public final class OomKilled implements Check {
     private static final String MAY_QUEUE =
             "It was also at its CPU limit for minutes. If it queues its work in memory, it needs a higher limits.cpu.";
 
-    /** Workers that are killed within a shorter time are no loop. The kubelet waits so long before a second restart. */
+    /** The kubelet's wait before a second restart. Workers that are killed within a shorter time are no loop. */
     private static final Duration SEPARATE_KILLS = Duration.ofSeconds(10);
 
     @Override
@@ -56,40 +57,40 @@ public final class OomKilled implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Termination end = Objects.requireNonNull(facts.end());
-        if (end.cause() != TerminationCause.OOM) {
+        Termination termination = Objects.requireNonNull(facts.end());
+        if (termination.cause() != TerminationCause.OOM) {
             return Result.FINE;
         }
-        OomIncident oom = end.oom();
-        Problem.Builder problem = oom == null ? ofStatus(end) : ofKernel(oom, ifAgain(end));
-        OomEvidence.add(problem, end);
-        if (end.followsFailedResize()) {
+        OomIncident oom = termination.oom();
+        Problem.Builder problem = oom == null ? fromStatus(termination) : fromKernel(oom, adviceIfAgain(termination));
+        OomEvidence.add(problem, termination);
+        if (termination.followsFailedResize()) {
             problem.evidence("A resize had raised that limit in the spec, but the kernel still had the old one.")
                     .cause(Cause.of(Cause.Kind.FAILED_RESIZE))
                     .fix(FixWords.REPLACE_POD);
         } else {
-            RuntimeEvidence.addToOomKill(problem, end);
+            RuntimeEvidence.addToOomKill(problem, termination);
         }
-        return Result.of(end.isLimitRaised() == null ? problem : problem.fix(ALREADY_RAISED));
+        return Result.of(termination.isLimitRaised() == null ? problem : problem.fix(ALREADY_RAISED));
     }
 
-    private static String ifAgain(Termination end) {
-        if (end.workloadOrNone().runsGuest()) {
+    private static String adviceIfAgain(Termination termination) {
+        if (termination.workloadOrNone().runsGuest()) {
             return OF_GUEST;
         }
-        if (!GrowthEvidence.mayLeak(end)) {
+        if (!GrowthEvidence.mayLeak(termination)) {
             return AGAIN;
         }
-        return GrowthEvidence.mayQueueWork(end) ? MAY_LEAK + " " + MAY_QUEUE : MAY_LEAK;
+        return GrowthEvidence.mayQueueWork(termination) ? MAY_LEAK + " " + MAY_QUEUE : MAY_LEAK;
     }
 
     /** True if steady growth has filled the limit that was hit, and the runtime's settings do not explain that. */
-    public static boolean suspectsLeak(Termination end) {
-        return GrowthEvidence.mayLeak(end) && !RuntimeEvidence.hasFixForOomKill(end);
+    public static boolean suspectsLeak(Termination termination) {
+        return GrowthEvidence.mayLeak(termination) && !RuntimeEvidence.hasFixForOomKill(termination);
     }
 
-    private static Problem.Builder ofStatus(Termination end) {
-        boolean wasWatched = end.containers().stream().anyMatch(TerminatedContainer::watched);
+    private static Problem.Builder fromStatus(Termination termination) {
+        boolean wasWatched = termination.containers().stream().anyMatch(TerminatedContainer::watched);
         return Problem.titled("OOM-killed, according to its status")
                 .evidence(
                         wasWatched
@@ -98,7 +99,7 @@ public final class OomKilled implements Check {
                 .fix("Compare its memory with its limits.memory, and with the node's.");
     }
 
-    private static Problem.Builder ofKernel(OomIncident oom, String ifAgain) {
+    private static Problem.Builder fromKernel(OomIncident oom, String ifAgain) {
         String limit = Value.isNumber(oom.limitBytes()) ? " of " + limit(oom.limitBytes()) : "";
 
         return switch (oom.cause()) {
@@ -130,6 +131,7 @@ public final class OomKilled implements Check {
                 .fix(reduceOrRaise("Delete these files.", oom));
     }
 
+    /** Returns the advice to use less memory, and a higher limit if the container needs that much. */
     static List<Step> reduceOrRaise(String reduce, OomIncident oom) {
         return Stream.concat(Stream.of(new Step.Advice(reduce)), raise(oom, Raise.When.IF_NEEDED).stream())
                 .toList();

@@ -6,6 +6,7 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 
+/** Reports a pod that was stopped to make room for a pod with a higher priority. */
 public final class Preempted implements Check {
     private static final String FIX = "Give it a higher priority, or add capacity to the cluster.";
 

@@ -18,15 +18,18 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** After a failed probe the kubelet sends SIGTERM, which a program can answer with any exit code. Only Events prove that a probe has failed. */
+/**
+ * Reports a container that was probably killed after a failed liveness or startup probe. The kubelet then sends
+ * SIGTERM, which a program can answer with any exit code. Only Events prove that a probe has failed.
+ */
 public final class ProbeFailed implements Check {
     public static final String ID = "probe_failed";
-    /** For a slow container if the probe's output is not known. */
+    /** The advice for a slow container if the probe's output is not known. */
     public static final String MORE_PATIENCE =
             "A startup probe also helps if it starts slowly, and a higher timeoutSeconds if it answers late.";
 
-    /** Less is unlikely to make a probe miss its timeout several times in a row. */
-    private static final int SLOW = 15;
+    /** The lowest severity of a problem that is likely to make a probe miss its timeout several times in a row. */
+    private static final int MIN_SLOW_SEVERITY = 15;
 
     @Override
     public Kind kind() {
@@ -48,14 +51,14 @@ public final class ProbeFailed implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Termination end = Objects.requireNonNull(facts.end());
+        Termination termination = Objects.requireNonNull(facts.end());
         TerminatedContainer container = ExitEvidence.container(
                 facts, TerminationCause.KILLED, TerminationCause.EXITED, TerminationCause.UNKNOWN);
-        if (container == null || !isPossible(container)) {
+        if (container == null || !mayHaveFailedProbe(container)) {
             return Result.FINE;
         }
-        Optional<Problem> slowness = slowness(TerminationProblems.before(end));
-        if (slowness.isEmpty() && end.cause() == TerminationCause.UNKNOWN) {
+        Optional<Problem> slowness = slowness(TerminationProblems.before(termination));
+        if (slowness.isEmpty() && termination.cause() == TerminationCause.UNKNOWN) {
             return Result.FINE;
         }
         Lifecycle.Probe probe = container.probes().getFirst();
@@ -63,7 +66,7 @@ public final class ProbeFailed implements Check {
                         + ", probably after a failed " + probe.type() + " probe")
                 .severity(80);
         ExitEvidence.add(problem, facts, container);
-        container.probes().forEach(each -> problem.evidence(settings(each)));
+        container.probes().forEach(each -> problem.evidence(probeSentence(each)));
 
         if (slowness.isEmpty()) {
             return Result.of(problem.suspicion("The probe failed. Only the pod's Events can prove that.")
@@ -79,7 +82,7 @@ public final class ProbeFailed implements Check {
                         .chart(slow.chart()));
     }
 
-    private static boolean isPossible(TerminatedContainer container) {
+    private static boolean mayHaveFailedProbe(TerminatedContainer container) {
         return !container.probes().isEmpty() && container.earlierOomKills() == null;
     }
 
@@ -89,14 +92,14 @@ public final class ProbeFailed implements Check {
      * @param before the container's problems from just before its termination
      */
     public static boolean mayExplainError(TerminatedContainer container, List<Problem> before) {
-        return isPossible(container) && slowness(before).isPresent();
+        return mayHaveFailedProbe(container) && slowness(before).isPresent();
     }
 
-    private static boolean lackedCpu(Termination end) {
-        return end.containers().stream().anyMatch(TerminatedContainer::lackedCpu);
+    private static boolean lackedCpu(Termination termination) {
+        return termination.containers().stream().anyMatch(TerminatedContainer::lackedCpu);
     }
 
-    private static String settings(Lifecycle.Probe probe) {
+    private static String probeSentence(Lifecycle.Probe probe) {
         if (!probe.isStartup()) {
             return "It has a " + probe.type() + " probe with a timeout of " + probe.timeoutSeconds() + " s.";
         }
@@ -115,10 +118,10 @@ public final class ProbeFailed implements Check {
         return steps;
     }
 
-    /** Returns the problem from before an end that can have made a probe time out. */
+    /** Returns the problem from before a termination that can have made a probe time out. */
     public static Optional<Problem> slowness(List<Problem> before) {
         return before.stream()
-                .filter(each -> each.has(Trait.SLOWS_PROGRAM) && each.severity() >= SLOW)
+                .filter(each -> each.has(Trait.SLOWS_PROGRAM) && each.severity() >= MIN_SLOW_SEVERITY)
                 .findFirst();
     }
 }

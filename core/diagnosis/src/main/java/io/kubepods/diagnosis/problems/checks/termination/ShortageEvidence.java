@@ -12,24 +12,24 @@ import io.kubepods.model.kubelet.Resource;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Who used the node's memory when it was short. */
+/** Describes who used the node's memory when it was short. */
 final class ShortageEvidence {
     private ShortageEvidence() {}
 
-    /** Replaces the fix if there is a suspect. */
-    static Problem.Builder add(Problem.Builder problem, Termination end) {
-        Shortage shortage = end.shortage();
+    /** Adds who used the memory. Replaces the fix if there is a suspect, or if much memory is unexplained. */
+    static Problem.Builder add(Problem.Builder problem, Termination termination) {
+        Shortage shortage = termination.shortage();
         if (shortage == null) {
             return problem;
         }
         Shortage.Use victim = shortage.victim();
         List<Shortage.Use> suspects = shortage.suspects();
-        problem.evidence(victim == null ? "" : "The pod used " + amount(victim) + ".")
-                .evidence(growth(suspects));
+        problem.evidence(victim == null ? "" : "The pod used " + useAndRequest(victim) + ".")
+                .evidence(suspectsSentence(suspects));
         // An OOM handler also acts while the node has free memory.
-        Long unexplained = end.cause() == TerminationCause.KILLED ? null : shortage.unexplainedBytes();
-        if (unexplained != null) {
-            return problem.evidence("That does not explain the shortage: " + bytes(unexplained)
+        Long unexplainedBytes = termination.cause() == TerminationCause.KILLED ? null : shortage.unexplainedBytes();
+        if (unexplainedBytes != null) {
+            return problem.evidence("That does not explain the shortage: " + bytes(unexplainedBytes)
                             + " were not used by any pod or service that the agent saw.")
                     .suspicion("A process took much memory and ended within seconds, or the kernel holds it.")
                     .fix("Read the node's kernel log and journal for that time.")
@@ -56,7 +56,7 @@ final class ShortageEvidence {
                 .fix("Give each of them a requests.memory that covers its use.");
     }
 
-    private static String growth(List<Shortage.Use> suspects) {
+    private static String suspectsSentence(List<Shortage.Use> suspects) {
         String before = "In the " + Shortage.MINUTES + " minutes before, ";
         if (suspects.isEmpty()) {
             return before + "the agent saw no pod grow much beyond its request, and no system service.";
@@ -64,11 +64,11 @@ final class ShortageEvidence {
         return suspects.stream()
                 .map(use -> use.name()
                         + (use.grownBytes() < 1 << 20 ? " stayed at " : " grew by " + bytes(use.grownBytes()) + " to ")
-                        + amount(use))
+                        + useAndRequest(use))
                 .collect(Collectors.joining("; ", before, "."));
     }
 
-    private static String amount(Shortage.Use use) {
+    private static String useAndRequest(Shortage.Use use) {
         Long request = use.requestBytes();
         String used = bytes(use.workingSetBytes());
         if (request == null || request == 0) {

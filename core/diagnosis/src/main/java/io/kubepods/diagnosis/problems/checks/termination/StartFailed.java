@@ -9,6 +9,7 @@ import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.TerminationCause;
 import io.kubepods.model.kubelet.ContainerExit;
 
+/** Reports a container whose command the container runtime could not start. */
 public final class StartFailed implements Check {
     public static final String ID = "start_failed";
 

@@ -10,6 +10,7 @@ import io.kubepods.termination.Termination;
 import io.kubepods.model.kubelet.Lifecycle;
 import java.util.Objects;
 
+/** Reports a pod or container that Kubernetes stopped for a reason without a check of its own, such as a taint. */
 public final class Stopped implements Check {
     public static final String ID = "stopped";
 
@@ -27,13 +28,13 @@ public final class Stopped implements Check {
 
     @Override
     public Result run(Facts facts) {
-        Termination end = Objects.requireNonNull(facts.end());
-        Lifecycle.Disruption disruption = end.disruption();
+        Termination termination = Objects.requireNonNull(facts.end());
+        Lifecycle.Disruption disruption = termination.disruption();
         if (disruption != null) {
             Problem.Builder problem = disruption.isRejection() ? rejected(disruption) : ofPod(disruption);
-            return Result.of(GracePeriodExceeded.addTo(problem.severity(30).evidence(quote(disruption)), end));
+            return Result.of(GracePeriodExceeded.addTo(problem.severity(30).evidence(quote(disruption)), termination));
         }
-        for (TerminatedContainer container : end.containers()) {
+        for (TerminatedContainer container : termination.containers()) {
             if (container.stoppedFor() != null) {
                 return Result.of(ExitEvidence.add(ofContainer(container.stoppedFor()), facts, container));
             }
@@ -117,6 +118,7 @@ public final class Stopped implements Check {
         return Problem.titled(title).fix(fix).fixedBy(Problem.OPERATOR);
     }
 
+    /** Quotes Kubernetes' message as a sentence; "" if there is no message. */
     static String quote(Lifecycle.Disruption disruption) {
         return disruption.message().isEmpty()
                 ? ""

@@ -11,7 +11,10 @@ import io.kubepods.termination.Killer;
 import io.kubepods.termination.TerminationCause;
 import java.util.Set;
 
-/** The kubelet stops a pod if its cgroup lacks a controller (SyncPod of kubelet.go, and Validate of cm/cgroup_v2_manager_linux.go, 1.34). */
+/**
+ * Reports a container that was probably stopped because the cgroup drivers differ. The kubelet stops a pod if its
+ * cgroup lacks a controller (SyncPod of kubelet.go, and Validate of cm/cgroup_v2_manager_linux.go, 1.34).
+ */
 public final class StoppedForCgroupDrivers implements Check {
     public static final String ID = "stopped_for_cgroup_drivers";
 

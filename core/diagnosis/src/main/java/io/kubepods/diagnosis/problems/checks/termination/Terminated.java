@@ -7,7 +7,7 @@ import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.termination.TerminatedContainer;
 import java.util.Objects;
 
-/** Takes every end that no other check does, so it must be the last of them. */
+/** Reports every termination that no other check explains, so it must be the last check of terminations. */
 public final class Terminated implements Check {
     public static final String ID = "ended";
 

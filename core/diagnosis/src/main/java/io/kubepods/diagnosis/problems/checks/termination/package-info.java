@@ -1,4 +1,4 @@
-/** Checks that say why a container or a pod ended. */
+/** Checks that say why a container or a pod terminated. The first check of the catalogue that matches decides. */
 @NullMarked
 package io.kubepods.diagnosis.problems.checks.termination;
 
