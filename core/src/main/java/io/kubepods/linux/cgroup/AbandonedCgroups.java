@@ -11,10 +11,11 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Finds cgroups that have no process, and were not deleted. The tree treats them as deleted.
+ * Finds <i>abandoned</i> cgroups, which have no process but were not deleted. The tree treats them as deleted.
  *
- * <p>The kubelet may leave thousands of ended pods behind. These are always left out. A runtime may leave a container behind for each restart.
- * These are left out only if their pod has too many children or the heap is full, so that running containers come first.
+ * <p>The kubelet may leave thousands of terminated pods behind. These are always left out. A runtime may leave a
+ * container behind for each restart. These are left out only if their pod has too many children or the heap is full, so
+ * that running containers come first.
  */
 final class AbandonedCgroups {
     /** A pod must look abandoned for this long, because the API may show a new pod after its cgroup was created. */
@@ -31,7 +32,7 @@ final class AbandonedCgroups {
         this.pods = pods;
     }
 
-    /** Returns true if a cgroup in the tree is a pod that has looked abandoned for ten seconds. */
+    /** Returns true for a pod that has looked abandoned for ten seconds. The first such look starts that time. */
     boolean checkPod(Cgroup cgroup, long now) {
         if (cgroup.role() != Role.POD) {
             return false;
@@ -49,14 +50,13 @@ final class AbandonedCgroups {
     }
 
     /**
-     * Removes the abandoned pods from a listing. Only pods that are older than the agent, or were abandoned before, are checked.
-     *
-     * @return the sorted ids of all abandoned children
+     * Removes the abandoned pods from a listing, and returns the sorted ids of all abandoned children. It checks all
+     * pods in a slice's first listing. Later searches check only the pods that were abandoned before.
      */
     long[] takePodsFrom(NewSubdirectories listing, Cgroup parent, Walk walk) {
         boolean isFirstListing = !parent.wasListed();
-        boolean isDue = isFirstListing || (walk.includes(Walk.SEARCH) && parent.hasAbandonedChildren());
-        if (!parent.role().isSlice() || !isDue) {
+        boolean mustCheck = isFirstListing || (walk.includes(Walk.SEARCH) && parent.hasAbandonedChildren());
+        if (!parent.role().isSlice() || !mustCheck) {
             return parent.leftOut().abandonedIds();
         }
         return listing.take(child -> {
@@ -74,7 +74,7 @@ final class AbandonedCgroups {
     /** Marks the empty children of a pod as abandoned. Stops reading when the running ones alone are too many. */
     void findInPod(Cgroup pod) {
         int[] running = {0};
-        mark(pod, child -> {
+        recordAbandoned(pod, child -> {
             boolean isAbandoned =
                     wasAbandoned(pod, child) || (running[0] < NewSubdirectories.MAX_CHILDREN && isEmpty(pod, child));
             running[0] += isAbandoned ? 0 : 1;
@@ -87,34 +87,34 @@ final class AbandonedCgroups {
         boolean hasContainers = cgroup.leftOut().beyondHeap() > 0
                 || cgroup.children().stream().anyMatch(child -> child.role() == Role.CONTAINER);
         if (hasContainers) {
-            mark(cgroup, child -> wasAbandoned(cgroup, child) || isEmptyContainer(cgroup, child));
+            recordAbandoned(cgroup, child -> wasAbandoned(cgroup, child) || isEmptyContainer(cgroup, child));
         }
         cgroup.children().forEach(this::findContainersBelow);
     }
 
-    /** Takes back the children that have a process again. */
+    /** Removes the mark from each abandoned child that has a process again, so that the next walk adds it. */
     void recheck(Cgroup parent) {
-        mark(parent, child -> wasAbandoned(parent, child) && isEmpty(parent, child));
+        recordAbandoned(parent, child -> wasAbandoned(parent, child) && isEmpty(parent, child));
     }
 
-    /** Lists a cgroup, and records which of its children are abandoned now. */
-    private void mark(Cgroup parent, Predicate<NewSubdirectory> isAbandoned) {
-        LongStream.Builder found = LongStream.builder();
+    /** Lists a cgroup, and records the matching children as abandoned, except one that may be starting. */
+    private void recordAbandoned(Cgroup parent, Predicate<NewSubdirectory> isAbandoned) {
+        LongStream.Builder abandonedIds = LongStream.builder();
         int result = directories.list(parent.directory(), (inode, names, from, to) -> {
             String name = new String(names, from, to - from, StandardCharsets.UTF_8);
             if (isAbandoned.test(new NewSubdirectory(name, inode))) {
-                found.add(inode);
+                abandonedIds.add(inode);
             }
         });
         if (result >= 0) {
-            long[] ids = found.build().sorted().toArray();
-            boolean keepsNewest = ids.length > 0 && mayBeStarting(parent, ids[ids.length - 1]);
-            parent.leftOut().containersAbandoned(keepsNewest ? Arrays.copyOf(ids, ids.length - 1) : ids);
+            long[] ids = abandonedIds.build().sorted().toArray();
+            boolean isNewestStarting = ids.length > 0 && mayBeStarting(parent, ids[ids.length - 1]);
+            parent.leftOut().containersAbandoned(isNewestStarting ? Arrays.copyOf(ids, ids.length - 1) : ids);
             parent.markStale();
         }
     }
 
-    /** True for a cgroup that has just appeared. It gets its first process in a moment. */
+    /** Returns true if the child with this id has just appeared. Such a cgroup gets its first process in a moment. */
     private static boolean mayBeStarting(Cgroup parent, long id) {
         return parent.wasListed()
                 && !parent.hasLeftOutChildren()

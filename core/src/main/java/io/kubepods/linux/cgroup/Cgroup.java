@@ -34,30 +34,34 @@ public final class Cgroup {
     private final boolean seenFromBirth;
     private final boolean wasAbandoned;
     private final CgroupSample sample = new CgroupSample();
-    private final Recheck sampleCheck;
+    private final Recheck sampleExpiry;
     private final List<Cgroup> children = new ArrayList<>();
     private final LeftOutChildren leftOut = new LeftOutChildren();
 
     private Listing listing = Listing.NEVER;
     private int listingCount;
 
-    /** The number of its inotify watch. */
-    private int watch = UNWATCHED;
+    /** The number of its inotify watch, or {@link #UNWATCHED}. */
+    private int watchNumber = UNWATCHED;
 
     private boolean hasPidsEvent;
 
-    /** In seconds since 1970; 0 until it was looked up. */
-    private long createdAt;
+    /** The time of creation in seconds since 1970; 0 until it was looked up. */
+    private long createdAtSeconds;
 
     private Cgroup(KernelDirectory directory, @Nullable Cgroup parent, CgroupName name, long id) {
         this.directory = directory;
         this.parent = parent;
         this.name = name;
         this.id = id;
-        sampleCheck = new Recheck(id);
-        seenFromBirth =
-                parent != null && (parent.wasListed() || parent.seenFromBirth) && !parent.leftOut.mayHaveIncluded(id);
+        sampleExpiry = new Recheck(id);
+        seenFromBirth = parent != null && parent.isNewChild(id);
         wasAbandoned = parent != null && parent.leftOut.isAbandoned(id);
+    }
+
+    /** Returns true if a child that a listing has just found was created while the agent ran. */
+    private boolean isNewChild(long childId) {
+        return (wasListed() || seenFromBirth) && !leftOut.mayHaveIncluded(childId);
     }
 
     public static Cgroup root(KernelDirectory directory) {
@@ -69,17 +73,17 @@ public final class Cgroup {
         return new Cgroup(directory.passing(childName), this, name.child(childName), inode);
     }
 
-    /** True if it had no process when it was last read. */
+    /** Returns true if the cgroup and its descendants had no process when cgroup.events was last read. */
     public boolean isEmpty() {
         return sample.cgroupEvents(CgroupEvents.POPULATED) == 0;
     }
 
-    /** True if children that may be running are left out, because there are too many or the heap is full. */
+    /** Returns true if the tree lacks children that may be running, because there are too many or the heap is full. */
     public boolean hasLeftOutChildren() {
         return leftOut.mayBeRunning();
     }
 
-    /** True if children without processes are left out. */
+    /** Returns true if the tree lacks children because they are abandoned: without a process, but not deleted. */
     public boolean hasAbandonedChildren() {
         return leftOut.hasAbandoned();
     }
@@ -98,14 +102,14 @@ public final class Cgroup {
     }
 
     /**
-     * True if the cgroup was created after this agent first listed its parent, and was never left out. Then all that its counters show
-     * has happened since.
+     * Returns true if the cgroup was created after the agent first listed its parent, and was never left out of the
+     * tree. Its counters then began at 0 while the agent ran.
      */
     public boolean isSeenFromBirth() {
         return seenFromBirth;
     }
 
-    /** True if it was left out as abandoned, and has returned to the tree. */
+    /** Returns true if the cgroup was once left out of the tree as abandoned, and has returned. */
     public boolean wasAbandoned() {
         return wasAbandoned;
     }
@@ -119,7 +123,7 @@ public final class Cgroup {
         return Collections.unmodifiableList(children);
     }
 
-    /** The newest child that stands for a sandbox of CRI-O without a process; null if there is none. */
+    /** Returns the newest child that CRI-O has created for a sandbox without a process; null if there is none. */
     public @Nullable Cgroup droppedSandbox() {
         Cgroup newest = null;
         for (int i = 0; i < children.size(); i++) {
@@ -140,7 +144,7 @@ public final class Cgroup {
         return !children.isEmpty();
     }
 
-    /** For a cgroup outside the kubepods trees: true if such a tree or a container is below it. */
+    /** Returns true if a kubepods tree or a container is below this cgroup. Call for a cgroup outside those trees. */
     public boolean hasPodsBelow() {
         for (int i = 0; i < children.size(); i++) {
             Cgroup child = children.get(i);
@@ -171,14 +175,15 @@ public final class Cgroup {
      * (GetSpec), this is the older of the times of the directory and of cgroup.events, which the kernel sets when they are first used.
      */
     public long createdAt() {
-        if (createdAt == 0) {
+        if (createdAtSeconds == 0) {
             Path path = Path.of(directory.toString());
-            createdAt = Math.min(modifiedAt(path), modifiedAt(path.resolve(CgroupFile.CGROUP_EVENTS.fileName())));
+            Path events = path.resolve(CgroupFile.CGROUP_EVENTS.fileName());
+            createdAtSeconds = Math.min(modifiedSeconds(path), modifiedSeconds(events));
         }
-        return createdAt == UNKNOWN_TIME ? Value.ABSENT : createdAt;
+        return createdAtSeconds == UNKNOWN_TIME ? Value.ABSENT : createdAtSeconds;
     }
 
-    private static long modifiedAt(Path file) {
+    private static long modifiedSeconds(Path file) {
         // 0 if there is no such file: the root has no cgroup.events, and the cgroup may be deleted.
         long millis = file.toFile().lastModified();
         return millis == 0 ? UNKNOWN_TIME : millis / 1_000;
@@ -186,7 +191,7 @@ public final class Cgroup {
 
     /** True if inotify reports writes to its files. */
     public boolean isWatched() {
-        return watch != UNWATCHED;
+        return watchNumber != UNWATCHED;
     }
 
     /** True if inotify has reported a change of pids.events since {@link #clearPidsEvent}. */
@@ -218,9 +223,9 @@ public final class Cgroup {
         return least;
     }
 
-    /** Lets all values of the sample expire every five minutes, in case a change was missed. */
+    /** Expires the sample every five minutes, so that its files are read again even if a change was missed. */
     void expireSampleIfOld(long now) {
-        if (sampleCheck.isDue(Recheck.FIVE_MINUTES, now)) {
+        if (sampleExpiry.isDue(Recheck.FIVE_MINUTES, now)) {
             sample.expire();
         }
     }
@@ -235,7 +240,7 @@ public final class Cgroup {
         return children.get(index);
     }
 
-    /** Only watched cgroups keep their directory open. There may be thousands of others, which are listed rarely. */
+    /** Adds a child. Only a watched child keeps its directory open: thousands of others are listed only rarely. */
     Cgroup addChild(String childName, CgroupName parsed, long inode) {
         KernelDirectory below = parsed.role().isWatched() ? directory.child(childName) : directory.passing(childName);
         Cgroup child = new Cgroup(below, this, parsed, inode);
@@ -260,7 +265,7 @@ public final class Cgroup {
         markStale();
     }
 
-    /** The listing stays stale if the next one may have room for a child that was left out. */
+    /** Marks the listing as current, unless the cgroup is unwatched or a child that was left out may find room. */
     void listingSucceeded() {
         boolean mayHaveRoom =
                 leftOut.beyondHeap() > 0 || (leftOut.hasTooMany() && children.size() < NewSubdirectories.MAX_CHILDREN);
@@ -282,19 +287,19 @@ public final class Cgroup {
         return listing == Listing.CURRENT;
     }
 
-    /** Includes the listings that failed. */
+    /** Returns how often the cgroup was listed, including the listings that failed. */
     int listingCount() {
         return listingCount;
     }
 
     void watchStarted(int number) {
-        watch = number;
+        watchNumber = number;
     }
 
-    /** Returns the number that the watch had. */
+    /** Records that the cgroup is not watched, and returns the number of its former watch. */
     int endWatch() {
-        int number = watch;
-        watch = UNWATCHED;
+        int number = watchNumber;
+        watchNumber = UNWATCHED;
         return number;
     }
 
@@ -302,10 +307,12 @@ public final class Cgroup {
         hasPidsEvent = true;
     }
 
+    /** Returns true if a directory entry with this name and inode is this cgroup. */
     boolean isNamed(byte[] names, int from, int to, long inode) {
         return inode == id && directory.isNamed(names, from, to);
     }
 
+    /** Closes the descriptors of the cgroup's files and directory. */
     public void close(PosixFiles files) {
         sample.close(files);
         files.close(directory);

@@ -37,7 +37,7 @@ public record CgroupName(
         @Nullable String runtime,
         @Nullable String containerId) {
 
-    private static final int SHORT_ID = 12;
+    private static final int SHORT_ID_DIGITS = 12;
 
     /** What a cgroup is used for. */
     public enum Role {
@@ -58,7 +58,7 @@ public record CgroupName(
         /** Created by a process inside a container, and part of that container. */
         NESTED(false);
 
-        /** True if its children are listed. */
+        /** True if the agent lists the children of such a cgroup. */
         final boolean isListed;
 
         Role(boolean isListed) {
@@ -69,7 +69,7 @@ public record CgroupName(
             return this == KUBEPODS || this == QOS;
         }
 
-        /** True if changes of its limits and children are watched. */
+        /** Returns true if inotify watches such a cgroup for changes of its limits and children. */
         boolean isWatched() {
             return this == INNER || (isListed && this != OUTSIDE);
         }
@@ -103,10 +103,10 @@ public record CgroupName(
     /** Parses the name of a directory directly below this one. */
     CgroupName child(String name) {
         return switch (role) {
-            case OUTSIDE -> outside(name);
-            case KUBEPODS -> inKubepods(name);
-            case QOS -> pod(name, UNKNOWN);
-            case POD -> inPod(name);
+            case OUTSIDE -> childOfOutside(name);
+            case KUBEPODS -> childOfKubepods(name);
+            case QOS -> parsePod(name, UNKNOWN);
+            case POD -> childOfPod(name);
             case CONTAINER ->
                 name.equals("container")
                         ? new CgroupName(Role.INNER, qos, systemd, podUid, runtime, containerId)
@@ -122,29 +122,28 @@ public record CgroupName(
      * container.
      */
     public static CgroupName ofPath(String path) {
-        return walk(path, _ -> true);
+        return parsePath(path, _ -> true);
     }
 
     /**
-     * Finds the container that an absolute path belongs to, or else the pod, slice or tree. The path may lead to a cgroup below it, created
-     * by a process in the container or by the runtime.
+     * Returns the container that an absolute path belongs to, or else the pod, slice or tree. The path may lead further
+     * down, to a cgroup that the runtime or a process in the container has created.
      */
     public static CgroupName ownerOf(String path) {
-        return walk(path, below -> below.role.isListed || below.role == Role.INNER);
+        return parsePath(path, below -> below.role.isListed || below.role == Role.INNER);
     }
 
     /** Parses the path from the root down, as long as {@code goesInto} accepts the next level. */
-    private static CgroupName walk(String path, Predicate<CgroupName> goesInto) {
+    private static CgroupName parsePath(String path, Predicate<CgroupName> goesInto) {
         CgroupName name = OUTSIDE;
         String[] components = path.split("/", -1);
         for (int i = 0; i < components.length; i++) {
             String component = components[i];
             if (!component.isEmpty() && !component.equals("..")) {
                 CgroupName below = name.child(component);
-                if (name.role == Role.KUBEPODS
-                        && below.role == Role.UNKNOWN
-                        && Stream.of(components).skip(i).anyMatch(CgroupName::isKubepods)) {
-                    below = OUTSIDE; // --cgroup-root=/kubepods/edge
+                boolean isUnknownInKubepods = name.role == Role.KUBEPODS && below.role == Role.UNKNOWN;
+                if (isUnknownInKubepods && Stream.of(components).skip(i).anyMatch(CgroupName::isKubepods)) {
+                    below = OUTSIDE; // the real tree is further down, as with --cgroup-root=/kubepods/edge
                 }
                 if (!goesInto.test(below)) {
                     return name;
@@ -155,44 +154,45 @@ public record CgroupName(
         return name;
     }
 
-    /** @param directory {@code burstable} or {@code besteffort} */
+    /** Returns the QoS class for {@code burstable} or {@code besteffort}. */
     private static QosClass qosClass(String directory) {
         return QosClass.valueOf(directory.toUpperCase(Locale.ROOT));
     }
 
-    private static CgroupName outside(String name) {
+    private static CgroupName childOfOutside(String name) {
         if (isKubepods(name)) {
             return KUBEPODS;
         }
-        return name.indexOf(':') < 0 ? OUTSIDE : misplaced(name);
+        return name.indexOf(':') < 0 ? OUTSIDE : parseMisplacedContainer(name);
     }
 
     private static boolean isKubepods(String name) {
         return name.equals("kubepods") || name.equals("kubepods.slice") || name.endsWith("-kubepods.slice");
     }
 
-    private CgroupName inKubepods(String name) {
+    private CgroupName childOfKubepods(String name) {
         if (isKubepods(name)) {
             return KUBEPODS; // --cgroup-root=/kubepods
         }
         Matcher matcher = QOS_SLICE.matcher(name);
         return matcher.matches()
                 ? new CgroupName(Role.QOS, qosClass(matcher.group(1)), false, null, null, null)
-                : pod(name, UNKNOWN);
+                : parsePod(name, UNKNOWN);
     }
 
-    private CgroupName pod(String name, CgroupName otherwise) {
+    /** Parses the name of a pod's directory. Returns {@code otherwise} if the name is not a pod's. */
+    private CgroupName parsePod(String name, CgroupName otherwise) {
         Matcher matcher = POD.matcher(name);
         if (!matcher.matches()) {
             return otherwise;
         }
-        QosClass ofSlice = Objects.requireNonNullElse(qos, QosClass.GUARANTEED);
-        QosClass ofPod = matcher.group(1) == null ? ofSlice : qosClass(matcher.group(1));
+        QosClass qosOfSlice = Objects.requireNonNullElse(qos, QosClass.GUARANTEED);
+        QosClass qosOfPod = matcher.group(1) == null ? qosOfSlice : qosClass(matcher.group(1));
         String uid = matcher.group(2).replace('_', '-');
-        return new CgroupName(Role.POD, ofPod, name.endsWith(".slice"), uid, null, null);
+        return new CgroupName(Role.POD, qosOfPod, name.endsWith(".slice"), uid, null, null);
     }
 
-    private CgroupName inPod(String name) {
+    private CgroupName childOfPod(String name) {
         if (name.startsWith("crio-conmon-") || name.endsWith(".mount") || name.endsWith(".service")) {
             return RUNTIME;
         }
@@ -201,22 +201,24 @@ public record CgroupName(
             return UNKNOWN;
         }
         String prefix = matcher.group(1);
-        boolean droppedSandbox = systemd && "crio".equals(prefix) && matcher.group(3) == null;
-        return droppedSandbox ? DROPPED_SANDBOX : container(prefix, matcher.group(2));
+        boolean isDroppedSandbox = systemd && "crio".equals(prefix) && matcher.group(3) == null;
+        return isDroppedSandbox ? DROPPED_SANDBOX : container(prefix, matcher.group(2));
     }
 
+    /** Returns the name of a container in this pod. The prefix of its directory names the runtime. */
     private CgroupName container(@Nullable String prefix, String id) {
-        String byPrefix = "cri-containerd".equals(prefix) ? "containerd" : Objects.requireNonNullElse(prefix, "");
-        return new CgroupName(Role.CONTAINER, qos, systemd, podUid, byPrefix, id);
+        String runtimeName = "cri-containerd".equals(prefix) ? "containerd" : Objects.requireNonNullElse(prefix, "");
+        return new CgroupName(Role.CONTAINER, qos, systemd, podUid, runtimeName, id);
     }
 
     /**
-     * {@code SLICE:cri-containerd:ID}, one directory for pod and container. containerd creates it if the kubelet uses systemd and containerd
-     * is not configured to. It is outside the kubepods tree, and the pod's limits do not apply to it.
+     * Parses {@code SLICE:cri-containerd:ID}; returns {@link #OUTSIDE} for other names. containerd creates such a
+     * directory if the kubelet uses systemd and containerd does not. The container is then outside the kubepods tree,
+     * and the pod's limits do not apply to it.
      */
-    private static CgroupName misplaced(String name) {
+    private static CgroupName parseMisplacedContainer(String name) {
         String[] parts = name.split(":", -1);
-        CgroupName pod = OUTSIDE.pod(parts[0], OUTSIDE);
+        CgroupName pod = OUTSIDE.parsePod(parts[0], OUTSIDE);
         Matcher matcher = CONTAINER.matcher(parts[parts.length - 1]);
         return parts.length == 3 && pod.role == Role.POD && matcher.matches()
                 ? pod.container(parts[1], matcher.group(2))
@@ -225,6 +227,6 @@ public record CgroupName(
 
     /** The first 12 digits of a container id, as runtimes show it. Used as the name until the API has named the container. */
     public static String shortId(String containerId) {
-        return containerId.substring(0, Math.min(SHORT_ID, containerId.length()));
+        return containerId.substring(0, Math.min(SHORT_ID_DIGITS, containerId.length()));
     }
 }

@@ -23,7 +23,7 @@ public final class CgroupRoot {
 
     private CgroupRoot() {}
 
-    /** @return a message that says what was found and what is needed; empty if the directory can be used */
+    /** Returns why the directory cannot be used as the root, and what to do; empty if it can be used. */
     public static Optional<String> problem(Path root) {
         Path controllers = root.resolve("cgroup.controllers");
         if (isDenied(controllers)) {
@@ -33,7 +33,7 @@ public final class CgroupRoot {
             return Optional.of("There is no directory " + root + ". Set --path.cgroupfs to the mount of cgroup v2.");
         }
         if (Files.exists(controllers)) {
-            return has(controllers, "cpu") || has(controllers, "memory")
+            return hasController(controllers, "cpu") || hasController(controllers, "memory")
                     ? Optional.empty()
                     : Optional.of("cgroup v2 at " + root + " has no cpu and memory controllers. " + ONLY_V2);
         }
@@ -50,15 +50,15 @@ public final class CgroupRoot {
     /** Returns a warning if one of the cpu and memory controllers is off. Without both, there is a {@link #problem}. */
     public static Optional<String> missingController(Path root) {
         Path controllers = root.resolve("cgroup.controllers");
-        if (has(controllers, "cpu") && has(controllers, "memory")) {
+        if (hasController(controllers, "cpu") && hasController(controllers, "memory")) {
             return Optional.empty();
         }
-        String name = has(controllers, "cpu") ? "memory" : "cpu";
+        String name = hasController(controllers, "cpu") ? "memory" : "cpu";
         String lost = name.equals("cpu") ? "CPU limits and throttling" : "memory usage and OOM kills";
+        String piHint = name.equals("cpu") ? "" : " A Raspberry Pi needs cgroup_enable=memory.";
         String fix = isNamespaced(root)
                 ? "Enable it in cgroup.subtree_control of the cgroup above this cgroup namespace."
-                : "Remove cgroup_disable=" + name + " from the kernel parameters, and reboot."
-                        + (name.equals("cpu") ? "" : " A Raspberry Pi needs cgroup_enable=memory.");
+                : "Remove cgroup_disable=" + name + " from the kernel parameters, and reboot." + piHint;
         return Optional.of(
                 "The " + name + " controller is off in " + root + ", so " + lost + " are not measured. " + fix);
     }
@@ -80,7 +80,7 @@ public final class CgroupRoot {
         }
     }
 
-    private static boolean has(Path controllers, String name) {
+    private static boolean hasController(Path controllers, String name) {
         try {
             return Arrays.asList(Files.readString(controllers).strip().split(" ", -1))
                     .contains(name);
@@ -105,13 +105,13 @@ public final class CgroupRoot {
      *     which systemd sets; effective_protection of mm/page_counter.c, Linux 6.12)
      */
     public record MountOptions(boolean localEvents, boolean recursiveProtection) {
-        /** All are false if the mounts cannot be read. */
+        /** Reads the options from /proc/self/mounts. All are false if that file cannot be read. */
         public static MountOptions read(Path procfs) {
             try (Stream<String> mounts = Files.lines(procfs.resolve("self/mounts"), StandardCharsets.ISO_8859_1)) {
-                String ofCgroups =
+                String cgroupMounts =
                         mounts.filter(mount -> mount.contains(" cgroup2 ")).collect(Collectors.joining("\n"));
                 return new MountOptions(
-                        ofCgroups.contains("memory_localevents"), ofCgroups.contains("memory_recursiveprot"));
+                        cgroupMounts.contains("memory_localevents"), cgroupMounts.contains("memory_recursiveprot"));
             } catch (IOException | UncheckedIOException _) {
                 return new MountOptions(false, false);
             }

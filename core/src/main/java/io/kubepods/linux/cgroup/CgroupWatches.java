@@ -18,7 +18,7 @@ public final class CgroupWatches implements Inotify.Change {
     /** Written when a parent's controllers are switched on or off, which creates or removes files of its children. */
     private static final byte[] SUBTREE_CONTROL = "cgroup.subtree_control".getBytes(StandardCharsets.US_ASCII);
 
-    /** Also the beginning of pids.events.local. */
+    /** Changes when a pids limit refuses a new thread. As a prefix, it also matches pids.events.local. */
     private static final byte[] PIDS_EVENTS = "pids.events".getBytes(StandardCharsets.US_ASCII);
 
     /** The limits that are read, and two files that change cpu.weight. */
@@ -30,94 +30,96 @@ public final class CgroupWatches implements Inotify.Change {
             .map(name -> name.getBytes(StandardCharsets.US_ASCII))
             .toArray(byte[][]::new);
 
-    private final Map<Integer, Cgroup> watched = new HashMap<>();
-    private @Nullable Inotify watches;
+    private final Map<Integer, Cgroup> cgroupsByWatch = new HashMap<>();
+    private @Nullable Inotify inotify;
     private boolean hasTreeChanged;
     private boolean hasPidsEvent;
-    private final Set<Cgroup> written = new LinkedHashSet<>();
+    private final Set<Cgroup> writtenCgroups = new LinkedHashSet<>();
 
-    /** Call before the first refresh. */
+    /** Sets the inotify instance, without which no cgroup is watched. Call before the first refresh. */
     public void use(Inotify available) {
-        watches = available;
+        inotify = available;
     }
 
     public int size() {
-        return watched.size();
+        return cgroupsByWatch.size();
     }
 
-    /** Passes the cgroups in which a limit may have been written since the last call. Some may have been deleted since. */
-    public void drainWritten(Consumer<Cgroup> each) {
-        if (!written.isEmpty()) { // an iterator would allocate
-            written.forEach(each);
-            written.clear();
+    /** Passes each cgroup in which a limit may have been written since the last call. Some may be deleted by now. */
+    public void drainWritten(Consumer<Cgroup> action) {
+        if (!writtenCgroups.isEmpty()) { // an iterator would allocate
+            writtenCgroups.forEach(action);
+            writtenCgroups.clear();
         }
     }
 
     /** Returns true if pids.events of any cgroup has changed since the last call. */
     public boolean takePidsEvent() {
-        boolean had = hasPidsEvent;
+        boolean hadEvent = hasPidsEvent;
         hasPidsEvent = false;
-        return had;
+        return hadEvent;
     }
 
     void watch(Cgroup cgroup) {
-        if (watches != null) {
-            int number = watches.watch(cgroup.directory());
+        if (inotify != null) {
+            int number = inotify.watch(cgroup.directory());
             if (number > 0) {
                 cgroup.watchStarted(number);
-                watched.put(number, cgroup);
+                cgroupsByWatch.put(number, cgroup);
             }
         }
     }
 
     void forget(Cgroup cgroup) {
-        if (watches != null && cgroup.isWatched()) {
+        if (inotify != null && cgroup.isWatched()) {
             int number = cgroup.endWatch();
-            watches.forget(number);
-            watched.remove(number);
+            inotify.forget(number);
+            cgroupsByWatch.remove(number);
         }
     }
 
     /** Processes the changes since the last call. Returns true if cgroups may have been created or deleted. */
     boolean refresh() {
         hasTreeChanged = false;
-        boolean hasLostEvents = watches != null && !watches.read(this);
+        boolean hasLostEvents = inotify != null && !inotify.read(this);
         if (hasLostEvents) {
             hasTreeChanged = true;
-            for (Cgroup cgroup : watched.values()) {
+            for (Cgroup cgroup : cgroupsByWatch.values()) {
                 cgroup.markStale();
                 cgroup.sample().invalidateAll();
-                written.add(cgroup);
+                writtenCgroups.add(cgroup);
             }
         }
         return hasTreeChanged;
     }
 
+    /** Marks a cgroup's listing or values as outdated, or notes its pids event, depending on what has changed. */
     @Override
     public void changed(int number, boolean isDirectory, byte[] names, int from, int to) {
-        boolean isControl = !isDirectory && InterfaceFile.startsWith(names, from, to, SUBTREE_CONTROL);
-        boolean isRefusal = !isDirectory && InterfaceFile.startsWith(names, from, to, PIDS_EVENTS);
-        if (!isDirectory && !isControl && !isRefusal && InterfaceFile.find(SETTINGS, 0, names, from, to) < 0) {
+        boolean isSubtreeControl = !isDirectory && InterfaceFile.startsWith(names, from, to, SUBTREE_CONTROL);
+        boolean isPidsEvents = !isDirectory && InterfaceFile.startsWith(names, from, to, PIDS_EVENTS);
+        boolean isOtherFile = !isDirectory && !isSubtreeControl && !isPidsEvents;
+        if (isOtherFile && InterfaceFile.find(SETTINGS, 0, names, from, to) < 0) {
             return; // cgroup.procs, or memory.events, which changes 100 times a second while a limit is hit
         }
-        Cgroup cgroup = watched.get(number);
+        Cgroup cgroup = cgroupsByWatch.get(number);
         if (cgroup == null) {
             return; // deleted
         }
         if (isDirectory) {
             cgroup.markStale();
             hasTreeChanged = true;
-        } else if (isRefusal) {
+        } else if (isPidsEvents) {
             cgroup.pidsEventReported();
             hasPidsEvent = true;
-        } else if (isControl) {
+        } else if (isSubtreeControl) {
             for (Cgroup child : cgroup.children()) {
                 child.sample().invalidateAll();
-                written.add(child);
+                writtenCgroups.add(child);
             }
         } else {
             cgroup.sample().invalidateLimits();
-            written.add(cgroup);
+            writtenCgroups.add(cgroup);
         }
     }
 }

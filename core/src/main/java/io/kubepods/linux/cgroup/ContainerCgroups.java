@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The one or two cgroups of a container, and the limits that follow from both.
  *
- * <p>crun creates a second cgroup inside the scope, with the same limits and all the processes. Both levels are one container
- * with one limit. Values that the kernel keeps per level (quota, throttling) come from the level with the smaller quota, or from
- * the inner one if the quotas are equal. Values that include descendants, and cpu.weight, come from the scope.
+ * <p>A container's own cgroup is its <i>scope</i>. crun creates an <i>inner</i> cgroup in the scope, with the same
+ * limits and all the processes. Both levels are one container with one limit. Values that the kernel keeps per level
+ * (quota, throttling) come from the level with the smaller quota, or from the inner one if the quotas are equal. Values
+ * that include descendants, and cpu.weight, come from the scope.
  */
 public abstract class ContainerCgroups {
     protected final Cgroup cgroup;
@@ -35,7 +36,7 @@ public abstract class ContainerCgroups {
         return inner == null ? cgroup : inner;
     }
 
-    /** True if the file could not be read at one of two levels. Then the container's value is unknown too. */
+    /** Returns true if there are two levels, and reading the file failed at either. Its value is then unknown. */
     public boolean isPartlyUnreadable(CgroupFile file) {
         return inner != null
                 && (inner.sample().isUnread(file) || cgroup.sample().isUnread(file));
@@ -44,8 +45,8 @@ public abstract class ContainerCgroups {
     /** The level with the smaller quota; the inner one if both are equal or there is no quota. */
     public Cgroup cpuLevel() {
         CpuMax outer = cgroup.sample().cpuMax();
-        boolean outerHolds = outer.hasQuota() && !(processes().sample().cpuMax().cores() <= outer.cores());
-        return outerHolds ? cgroup : processes();
+        boolean isOuterStricter = outer.hasQuota() && !(processes().sample().cpuMax().cores() <= outer.cores());
+        return isOuterStricter ? cgroup : processes();
     }
 
     public CpuMax cpuMax() {
@@ -60,11 +61,14 @@ public abstract class ContainerCgroups {
             return Value.ABSENT;
         }
         long outer = cgroup.sample().single(file);
-        long own = processes().sample().single(file);
-        return own == Value.ABSENT ? outer : outer == Value.ABSENT ? own : Math.min(own, outer);
+        long ofInner = processes().sample().single(file);
+        if (ofInner == Value.ABSENT) {
+            return outer;
+        }
+        return outer == Value.ABSENT ? ofInner : Math.min(ofInner, outer);
     }
 
-    /** memory.oom.group: 1 if it is 1 at either level, because the kernel uses the highest cgroup that has it. */
+    /** Returns memory.oom.group: 1 if either level has 1, because the kernel uses the highest cgroup that has 1. */
     public long oomGroup() {
         CgroupFile file = CgroupFile.MEMORY_OOM_GROUP;
         return isPartlyUnreadable(file)
@@ -85,8 +89,11 @@ public abstract class ContainerCgroups {
             return Value.ABSENT;
         }
         long outer = cgroup.sample().memoryEventsLocal(key);
-        long own = inner == null ? Value.ABSENT : inner.sample().memoryEventsLocal(key);
-        return own == Value.ABSENT ? outer : outer == Value.ABSENT ? own : own + outer;
+        long ofInner = inner == null ? Value.ABSENT : inner.sample().memoryEventsLocal(key);
+        if (ofInner == Value.ABSENT) {
+            return outer;
+        }
+        return outer == Value.ABSENT ? ofInner : ofInner + outer;
     }
 
     /** The lowest CPU limit from this container up to the root, in cores; NaN if there is none. */

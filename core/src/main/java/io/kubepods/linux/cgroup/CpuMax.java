@@ -5,60 +5,60 @@ package io.kubepods.linux.cgroup;
  * Files"; since Linux 4.15).
  *
  * <pre>
- * 20000 100000
- * max 100000
+ * 20000 100000      20 ms in each period of 100 ms, or 0.2 cores
+ * max 100000        no limit
  * </pre>
  *
  * <p>If its period timer cannot keep up, the kernel doubles quota and period together, so only the quotient is the limit.
  */
 public final class CpuMax extends InterfaceFile {
-    /** A file that could not be read. Must not be changed. */
+    /** Stands for a file that could not be read. Must not be changed. */
     public static final CpuMax UNKNOWN = new CpuMax();
 
-    private long quota = Value.ABSENT;
-    private long period = Value.ABSENT;
+    private long quotaMicros = Value.ABSENT;
+    private long periodMicros = Value.ABSENT;
 
     CpuMax() {}
 
     /** The quota: microseconds of CPU time in each period; {@link Value#MAX} without a limit. */
     public long quotaMicros() {
-        return quota;
+        return quotaMicros;
     }
 
     public long periodMicros() {
-        return period;
+        return periodMicros;
     }
 
     public boolean hasQuota() {
-        return Value.isNumber(quota);
+        return Value.isNumber(quotaMicros);
     }
 
     /** The limit in cores; NaN without one. */
     public double cores() {
-        return hasQuota() ? (double) quota / period : Double.NaN;
+        return hasQuota() ? (double) quotaMicros / periodMicros : Double.NaN;
     }
 
     @Override
     public void clear() {
-        quota = Value.ABSENT;
-        period = Value.ABSENT;
+        quotaMicros = Value.ABSENT;
+        periodMicros = Value.ABSENT;
     }
 
     @Override
     public boolean parse(byte[] text, int length) {
         clear();
         int end = endOfLine(text, 0, length);
-        int middle = endOfWord(text, 0, end);
-        if (end != length - 1 || middle == end) {
+        int quotaEnd = endOfWord(text, 0, end);
+        if (end != length - 1 || quotaEnd == end) {
             return false;
         }
-        long parsedQuota = Value.parseLimit(text, 0, middle);
-        long parsedPeriod = Value.parse(text, middle + 1, end);
+        long parsedQuota = Value.parseLimit(text, 0, quotaEnd);
+        long parsedPeriod = Value.parse(text, quotaEnd + 1, end);
         if (parsedQuota < 0 || parsedPeriod <= 0) {
             return false;
         }
-        quota = parsedQuota;
-        period = parsedPeriod;
+        quotaMicros = parsedQuota;
+        periodMicros = parsedPeriod;
         return true;
     }
 }

@@ -16,16 +16,16 @@ public enum CpuStat {
     USAGE_USEC,
     USER_USEC,
     SYSTEM_USEC,
-    /** Since 6.12; some distributions have it earlier. */
+    /** The user time of tasks with a positive nice value. Since 6.12; some distributions have it earlier. */
     NICE_USEC,
     /** Periods in which the cgroup wanted CPU. A C int printed with %d: it wraps to negative after 2^31. */
     NR_PERIODS,
-    /** Periods at whose end some CPU's run queue of this cgroup was throttled. A C int, as above. */
+    /** Periods at whose end the cgroup was throttled on some CPU. A C int, like {@link #NR_PERIODS}. */
     NR_THROTTLED,
-    /** Summed over CPUs, added when a throttled queue runs again. */
+    /** The throttled time, summed over CPUs. The kernel adds it when a throttled run queue runs again. */
     THROTTLED_USEC,
-    /** Since 5.16. A C int, as above. */
+    /** Periods in which the cgroup used more than its quota; since 5.16. A C int, like {@link #NR_PERIODS}. */
     NR_BURSTS,
-    /** Since 5.16. */
+    /** The CPU time that was used beyond the quota; since 5.16. */
     BURST_USEC
 }

@@ -29,7 +29,7 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
 
     public FlatKeyed(Keys<K> keys) {
         this.keys = keys;
-        values = new long[keys.stored];
+        values = new long[keys.storedCount];
         clear();
     }
 
@@ -70,63 +70,67 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
     @Override
     public boolean parse(byte[] text, int length) {
         clear();
-        boolean wellFormed = true;
-        int previous = NO_KEY;
-        for (int line = 0; line < length; ) {
-            int expected = keys.expectedAfter(previous);
-            int nextLine = parseExpected(expected, text, line, length);
+        boolean isWellFormed = true;
+        int previousKey = NO_KEY;
+        for (int lineStart = 0; lineStart < length; ) {
+            int expectedKey = keys.expectedAfter(previousKey);
+            int nextLine = parseExpected(expectedKey, text, lineStart, length);
             if (nextLine != NOT_EXPECTED) {
-                previous = expected;
-                line = nextLine;
+                previousKey = expectedKey;
+                lineStart = nextLine;
                 continue;
             }
             // The rare case: another key, or a value that is not a plain number.
-            int end = endOfLine(text, line, length);
-            int keyEnd = endOfWord(text, line, end);
-            int key = find(keys.names, expected, text, line, keyEnd);
+            int end = endOfLine(text, lineStart, length);
+            int keyEnd = endOfWord(text, lineStart, end);
+            int key = find(keys.names, expectedKey, text, lineStart, keyEnd);
             if (key >= 0) {
-                keys.learnOrder(previous, key);
-                previous = key;
+                keys.learnOrder(previousKey, key);
+                previousKey = key;
                 // A line without a newline is incomplete: 12 may be the beginning of 1234.
-                long value = end < length && keyEnd < end ? Value.parse(text, keyEnd + 1, end) : Value.ABSENT;
-                keep(key, value);
-                wellFormed &= value != Value.ABSENT;
-            } else if (keyEnd < end && keyEnd > line) {
+                boolean hasCompleteValue = end < length && keyEnd < end;
+                long value = hasCompleteValue ? Value.parse(text, keyEnd + 1, end) : Value.ABSENT;
+                store(key, value);
+                isWellFormed &= value != Value.ABSENT;
+            } else if (keyEnd < end && keyEnd > lineStart) {
                 unknownKeys++;
             } else {
-                wellFormed = false;
+                isWellFormed = false;
             }
-            line = end + 1;
+            lineStart = end + 1;
         }
-        return wellFormed;
+        return isWellFormed;
     }
 
-    /** Parses a line with this key and a number. Returns where the next line begins, or {@link #NOT_EXPECTED} if it is another line. */
-    private int parseExpected(int key, byte[] text, int line, int length) {
+    /**
+     * Stores the value if the line has this key and a plain number, and returns where the next line begins. Returns
+     * {@link #NOT_EXPECTED} for any other line.
+     */
+    private int parseExpected(int key, byte[] text, int lineStart, int length) {
         byte[] name = keys.names[key];
-        int first = line + name.length + 1;
-        if (first >= length || text[first - 1] != ' ') {
+        int valueStart = lineStart + name.length + 1;
+        if (valueStart >= length || text[valueStart - 1] != ' ') {
             return NOT_EXPECTED;
         }
         for (int i = 0; i < name.length; i++) {
-            if (text[line + i] != name[i]) {
+            if (text[lineStart + i] != name[i]) {
                 return NOT_EXPECTED;
             }
         }
         long value = 0;
-        int at = first;
+        int at = valueStart;
         for (; at < length && text[at] >= '0' && text[at] <= '9'; at++) {
             value = value * 10 + text[at] - '0';
         }
-        int digits = at - first;
+        int digits = at - valueStart;
         if (digits == 0 || digits > SAFE_DIGITS || at == length || text[at] != '\n') {
             return NOT_EXPECTED;
         }
-        keep(key, value);
+        store(key, value);
         return at + 1;
     }
 
-    private void keep(int key, long value) {
+    private void store(int key, long value) {
         int slot = keys.slots[key];
         if (slot != NOT_STORED) {
             values[slot] = value;
@@ -141,7 +145,7 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
         /** The index of each key's value; {@link #NOT_STORED} for a key whose value nothing needs. */
         private final int[] slots;
 
-        private final int stored;
+        private final int storedCount;
 
         public Keys(Class<K> keys) {
             this(keys, _ -> true);
@@ -152,23 +156,23 @@ public final class FlatKeyed<K extends Enum<K>> extends InterfaceFile {
             names = new byte[constants.length][];
             following = new int[constants.length + 1];
             slots = new int[constants.length];
-            int next = 0;
+            int nextSlot = 0;
             for (K constant : constants) {
-                slots[constant.ordinal()] = isStored.test(constant) ? next++ : NOT_STORED;
+                slots[constant.ordinal()] = isStored.test(constant) ? nextSlot++ : NOT_STORED;
                 names[constant.ordinal()] =
                         constant.name().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
                 following[constant.ordinal()] = constant.ordinal();
             }
-            stored = next;
+            storedCount = nextSlot;
         }
 
-        /** @param previous the key of the line before; {@link #NO_KEY} for the first line */
-        private int expectedAfter(int previous) {
-            return following[previous + 1];
+        /** Returns the key that is expected after this one. {@link #NO_KEY} gives the file's first key. */
+        private int expectedAfter(int previousKey) {
+            return following[previousKey + 1];
         }
 
-        private void learnOrder(int previous, int key) {
-            following[previous + 1] = key;
+        private void learnOrder(int previousKey, int key) {
+            following[previousKey + 1] = key;
         }
     }
 }

@@ -7,7 +7,10 @@ import io.kubepods.linux.kernel.ValueReader;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The values that were last read from one interface file. It belongs to the cgroup's sample, and {@link CgroupReader} fills it. */
+/**
+ * The values that were last read from one file of a cgroup, and whether they still hold. {@link CgroupReader} fills
+ * them, and gives each read of any file a rising number. These numbers tell which of two values is newer.
+ */
 public abstract sealed class InterfaceFile implements ValueReader.Values
         permits FlatKeyed, SingleValue, CpuMax, Pressure, IoStat {
     private static final long NO_COUNT = -1;
@@ -17,8 +20,9 @@ public abstract sealed class InterfaceFile implements ValueReader.Values
         UNKNOWN,
         /** The last read failed although the file exists. */
         FAILED,
+        /** The values were read or confirmed, and no write was seen since. */
         KNOWN,
-        /** The values have reached their longest age. The next read is still compared with them. */
+        /** The values are too old, so the file must be read. Its new counters are still compared with them. */
         EXPIRED
     }
 
@@ -27,24 +31,24 @@ public abstract sealed class InterfaceFile implements ValueReader.Values
     /** Keeps the descriptor open between reads. Null until the first read, and for files that never stay open. */
     private @Nullable KernelFile file;
 
-    /** The number of the last read that gave or confirmed these values. {@link CgroupReader} numbers the reads of all files. */
-    private long knownAt;
+    /** The number of the last read that gave or confirmed these values. */
+    private long knownAtRead;
 
     /** The number of the last read that changed {@link #count()}. */
-    private long changedAt;
+    private long changedAtRead;
 
     /**
-     * Takes the text of a read. Returns false if it is malformed.
+     * Parses the text of a read, and records the read's number. Returns false if it is malformed.
      *
      * @param tracksRises true to record whether the counters have risen
      */
     final boolean update(byte[] text, int length, long readNumber, boolean tracksRises) {
-        long before = tracksRises && isKnown() ? count() : NO_COUNT;
+        long countBefore = tracksRises && isKnown() ? count() : NO_COUNT;
         boolean isWellFormed = parse(text, length);
         state = isWellFormed && length > 0 ? State.KNOWN : State.UNKNOWN;
-        knownAt = readNumber;
-        if (tracksRises && isWellFormed && count() != before) {
-            changedAt = readNumber;
+        knownAtRead = readNumber;
+        if (tracksRises && isWellFormed && count() != countBefore) {
+            changedAtRead = readNumber;
         }
         return isWellFormed;
     }
@@ -52,7 +56,7 @@ public abstract sealed class InterfaceFile implements ValueReader.Values
     /** Records that the values are still right, without a new text. */
     final void confirm(long readNumber) {
         state = State.KNOWN;
-        knownAt = readNumber;
+        knownAtRead = readNumber;
     }
 
     /** Records that the kernel does not offer the file. Keeps the values. */
@@ -77,6 +81,7 @@ public abstract sealed class InterfaceFile implements ValueReader.Values
         }
     }
 
+    /** Returns true if the values were read and no write was seen since, even if they have expired. */
     final boolean isKnown() {
         return state == State.KNOWN || state == State.EXPIRED;
     }
@@ -92,14 +97,15 @@ public abstract sealed class InterfaceFile implements ValueReader.Values
 
     /** True if these counters are unknown, or have risen after {@code part} was read. */
     final boolean mayHaveRisenSince(InterfaceFile part) {
-        return !isKnown() || changedAt > part.knownAt;
+        return !isKnown() || changedAtRead > part.knownAtRead;
     }
 
     /** True if these counters, which include those of {@code part}, were read later than {@code part} and have not risen. */
     final boolean isUnchangedSince(InterfaceFile part) {
-        return isKnown() && knownAt > part.knownAt && changedAt < part.knownAt;
+        return isKnown() && knownAtRead > part.knownAtRead && changedAtRead < part.knownAtRead;
     }
 
+    /** Returns the object through which the file is read, and creates it on first use. */
     final KernelFile file(KernelDirectory directory, CgroupFile which) {
         if (file == null) {
             file = new KernelFile(directory, which.kernelName, which.use);
@@ -147,7 +153,7 @@ public abstract sealed class InterfaceFile implements ValueReader.Values
         return end <= to && Arrays.equals(text, from, end, prefix, 0, prefix.length);
     }
 
-    /** Finds a word among names, first at the expected index. Returns -1 if it is none of them. */
+    /** Returns the index of a word in {@code names}, or -1. The search begins at the expected index and wraps. */
     public static int find(byte[][] names, int expected, byte[] text, int from, int to) {
         int count = names.length;
         for (int i = 0, at = expected; i < count; i++, at++) {

@@ -46,12 +46,12 @@ public final class IoStat extends InterfaceFile {
         return size;
     }
 
-    /** The device number of a disk, from 0 to {@link #size()} - 1. */
+    /** Returns the device number of the disk with this index, which is below {@link #size()}. */
     public int device(int index) {
         return devices[index];
     }
 
-    /** A value of a disk, from 0 to {@link #size()} - 1. */
+    /** Returns a value of the disk with this index; {@link Value#ABSENT} if its line lacks the key. */
     public long value(int index, Key key) {
         return values[index * KEY_COUNT + key.ordinal()];
     }
@@ -64,7 +64,7 @@ public final class IoStat extends InterfaceFile {
         return device & ((1 << MINOR_BITS) - 1);
     }
 
-    /** Returns the device number, or a negative number if there is no such device. */
+    /** Packs a major and a minor number into one device number. Returns a negative number if one is out of range. */
     public static int device(long major, long minor) {
         boolean isValid = major >= 0 && major <= MAX_MAJOR && minor >= 0 && minor < 1 << MINOR_BITS;
         return isValid ? (int) (major << MINOR_BITS | minor) : NO_DEVICE;
@@ -75,45 +75,52 @@ public final class IoStat extends InterfaceFile {
         size = 0;
     }
 
-    /** Each disk begins with a word without {@code =}, so a newline has the same meaning as a blank. */
+    /** Parses the text word by word, and treats a newline as a blank. A word without {@code =} begins a new disk. */
     @Override
     public boolean parse(byte[] text, int length) {
         clear();
-        boolean wellFormed = true;
+        boolean isWellFormed = true;
         int device = NO_DEVICE;
         int nextKey = 0;
-        for (int word = 0; word < length; ) {
-            int end = word;
+        for (int start = 0; start < length; ) {
+            int end = start;
             while (end < length && text[end] != ' ' && text[end] != '\n') {
                 end++;
             }
-            int equals = indexOf('=', text, word, end);
+            int equals = indexOf('=', text, start, end);
             if (end == length) {
-                return false; // an incomplete word: 12 may be the begin of 1234
-            } else if (end > word && equals == end) {
-                int colon = indexOf(':', text, word, end);
-                device = colon == end
-                        ? NO_DEVICE
-                        : device(Value.parse(text, word, colon), Value.parse(text, colon + 1, end));
-                wellFormed &= device != NO_DEVICE || Arrays.equals(text, word, end, REMOVED, 0, REMOVED.length);
-            } else if (end > word && device != NO_DEVICE) {
-                int key = find(KEYS.names, nextKey, text, word, equals);
+                return false; // an incomplete word: 12 may be the beginning of 1234
+            } else if (end > start && equals == end) {
+                device = parseDevice(text, start, end);
+                isWellFormed &= device != NO_DEVICE || Arrays.equals(text, start, end, REMOVED, 0, REMOVED.length);
+            } else if (end > start && device != NO_DEVICE) {
+                int key = find(KEYS.names, nextKey, text, start, equals);
                 if (key >= 0) {
-                    if (size == 0 || devices[size - 1] != device) {
-                        add(device);
-                    }
                     nextKey = key + 1;
                     long value = Value.parse(text, equals + 1, end);
-                    values[(size - 1) * KEY_COUNT + key] = value < 0 ? Value.ABSENT : value;
-                    wellFormed &= value >= 0;
+                    store(device, key, value);
+                    isWellFormed &= value >= 0;
                 }
             }
-            word = end + 1;
+            start = end + 1;
         }
-        return wellFormed;
+        return isWellFormed;
     }
 
-    private void add(int device) {
+    /** Parses {@code MAJOR:MINOR}. Returns {@link #NO_DEVICE} for any other word. */
+    private static int parseDevice(byte[] text, int from, int to) {
+        int colon = indexOf(':', text, from, to);
+        return colon == to ? NO_DEVICE : device(Value.parse(text, from, colon), Value.parse(text, colon + 1, to));
+    }
+
+    private void store(int device, int key, long value) {
+        if (size == 0 || devices[size - 1] != device) {
+            addDisk(device);
+        }
+        values[(size - 1) * KEY_COUNT + key] = value < 0 ? Value.ABSENT : value;
+    }
+
+    private void addDisk(int device) {
         if (size == devices.length) {
             devices = Arrays.copyOf(devices, size + 1);
             values = Arrays.copyOf(values, (size + 1) * KEY_COUNT);

@@ -37,6 +37,7 @@ final class KnownCgroups {
         release(cgroup);
     }
 
+    /** Ends the watches and counts of a cgroup and its descendants, and reports them as deleted, deepest first. */
     private void release(Cgroup cgroup) {
         for (int i = cgroup.childCount() - 1; i >= 0; i--) {
             release(cgroup.childAt(i));
@@ -50,17 +51,17 @@ final class KnownCgroups {
         listener.vanished(cgroup);
     }
 
-    private void count(Cgroup cgroup, int by) {
-        size += by;
-        capacity.count(cgroup, by);
+    private void count(Cgroup cgroup, int change) {
+        size += change;
+        capacity.count(cgroup, change);
         switch (cgroup.role()) {
-            case KUBEPODS -> kubepodsTrees += by;
-            case UNKNOWN -> unknown += by;
+            case KUBEPODS -> kubepodsTrees += change;
+            case UNKNOWN -> unknown += change;
             default -> {}
         }
     }
 
-    /** @param sign 1 to add the children that a cgroup leaves out to the node's totals, -1 to subtract them */
+    /** Adds the children that a cgroup leaves out to the node's totals (sign 1), or subtracts them (sign -1). */
     void countLeftOut(Cgroup parent, int sign) {
         capacity.countLeftOut(sign * parent.leftOut().beyondHeap());
         podsWithTooManyChildren += parent.leftOut().hasTooMany() ? sign : 0;

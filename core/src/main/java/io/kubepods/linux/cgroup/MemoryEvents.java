@@ -11,7 +11,9 @@ package io.kubepods.linux.cgroup;
  * </pre>
  */
 public enum MemoryEvents {
+    /** How often memory was reclaimed although the usage was below memory.low. */
     LOW,
+    /** How often the usage exceeded memory.high, so that processes had to reclaim memory. */
     HIGH,
     /** Attempts to reclaim memory because memory.max was reached. A sign of pressure, not an error. */
     MAX,
@@ -19,8 +21,8 @@ public enum MemoryEvents {
     OOM,
     /** Killed processes, counted in the victim's cgroup. A group kill counts the chosen victim twice. */
     OOM_KILL,
-    /** Since 5.17. */
+    /** How often all processes of a cgroup were killed together; since 5.17. */
     OOM_GROUP_KILL,
-    /** Since 6.19. */
+    /** How often network sockets were throttled for lack of memory; since 6.19. */
     SOCK_THROTTLED
 }

@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NestedCgroups {
     /** The highest number of cgroups that are read in a tick, for all containers together. That takes a few milliseconds. */
-    private static final int MOST_READ = 256;
+    private static final int MAX_READ_PER_TICK = 256;
 
     private static final CgroupFile[] EVENTS = {CgroupFile.MEMORY_EVENTS};
     private static final CgroupFile[] OWN_LIMIT = {CgroupFile.MEMORY_EVENTS_LOCAL, CgroupFile.MEMORY_MAX};
 
     private final KernelDirectories directories;
     private final CgroupReader reader;
-    private long tick;
-    private int read;
+    private long tickTime;
+    private int readInTick;
 
     public NestedCgroups(KernelDirectories directories, CgroupReader reader) {
         this.directories = directories;
@@ -28,29 +28,32 @@ public final class NestedCgroups {
     }
 
     /**
-     * Returns the existing cgroups below that have ever had an OOM at their own limit, with memory.events.local and memory.max. Returns null
-     * if there are too many cgroups to read.
+     * Returns the descendants that have ever had an OOM at their own limit. Their samples have memory.events.local and
+     * memory.max. Returns null if there are too many cgroups to read in this tick.
      *
-     * @param above the cgroup that contains the container's processes
-     * @param now the same value during a tick
+     * @param parent the cgroup that contains the container's processes
+     * @param now the tick's time, which must be the same in all calls of one tick
      */
-    public @Nullable List<Cgroup> withOoms(Cgroup above, long now) {
-        read = now == tick ? read : 0;
-        tick = now;
+    public @Nullable List<Cgroup> withOoms(Cgroup parent, long now) {
+        if (now != tickTime) {
+            readInTick = 0;
+        }
+        tickTime = now;
         List<Cgroup> found = new ArrayList<>();
-        search(above, now, found);
-        return read < MOST_READ ? found : null;
+        search(parent, now, found);
+        return readInTick < MAX_READ_PER_TICK ? found : null;
     }
 
-    private void search(Cgroup above, long now, List<Cgroup> found) {
-        NewSubdirectories below = new NewSubdirectories(directories);
-        below.readWithAbandoned(above); // after an error there are none
-        for (NewSubdirectory each : below.all()) {
-            if (read >= MOST_READ) {
+    /** Adds the descendants with an OOM at their own limit to {@code found}. Skips subtrees without any OOM. */
+    private void search(Cgroup parent, long now, List<Cgroup> found) {
+        NewSubdirectories listing = new NewSubdirectories(directories);
+        listing.readWithAbandoned(parent); // after an error there are none
+        for (NewSubdirectory subdirectory : listing.all()) {
+            if (readInTick >= MAX_READ_PER_TICK) {
                 return;
             }
-            read++;
-            Cgroup child = above.child(each.name(), each.inode());
+            readInTick++;
+            Cgroup child = parent.child(subdirectory.name(), subdirectory.inode());
             reader.readAlways(child, EVENTS, now);
             if (child.sample().memoryEvents(MemoryEvents.OOM) > 0) {
                 reader.readAlways(child, OWN_LIMIT, now);

@@ -21,7 +21,7 @@ final class NewSubdirectories implements KernelDirectories.Subdirectory {
     static final int MAX_CHILDREN = 256;
 
     /** Replaces invalid UTF-8 when a name is decoded. A directory cannot be opened by such a name. */
-    private static final char NO_TEXT = '\uFFFD';
+    private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
     record NewSubdirectory(String name, long inode) {}
 
@@ -38,19 +38,22 @@ final class NewSubdirectories implements KernelDirectories.Subdirectory {
     private boolean includesAbandoned;
 
     /** The index of the known child that is expected next. The order rarely changes. */
-    private int next;
+    private int expectedIndex;
 
     /** How many new subdirectories may be kept. */
-    private int room;
+    private int maxFound;
 
-    /** The index of the youngest one in {@link #found}, once that list is full. */
-    private int youngest;
+    /** The index of the youngest subdirectory in {@link #found}, once that list is full. */
+    private int youngestIndex;
 
     NewSubdirectories(KernelDirectories directories) {
         this.directories = directories;
     }
 
-    /** Lists a cgroup. Skips its abandoned children, except pods in a search. Returns 0 or a negative errno. */
+    /**
+     * Lists a cgroup, and returns 0 or a negative errno. Skips the children that are marked as abandoned, except when a
+     * search lists a slice.
+     */
     int read(Cgroup cgroup, Walk walk) {
         return read(cgroup, walk.includes(Walk.SEARCH) && cgroup.role().isSlice());
     }
@@ -63,12 +66,12 @@ final class NewSubdirectories implements KernelDirectories.Subdirectory {
         found.clear();
         existingChildren.clear();
         hasTooMany = false;
-        room = switch (cgroup.role()) {
+        maxFound = switch (cgroup.role()) {
             case POD, CONTAINER, INNER, NESTED -> MAX_CHILDREN - cgroup.childCount();
             default -> Integer.MAX_VALUE;
         };
         includesAbandoned = withAbandoned;
-        next = 0;
+        expectedIndex = 0;
         parent = cgroup;
         int result = directories.list(cgroup.directory(), this);
         parent = null;
@@ -103,15 +106,16 @@ final class NewSubdirectories implements KernelDirectories.Subdirectory {
         return inodes.build().sorted().toArray();
     }
 
+    /** Takes one entry of the listing. Marks a known child as existing, or else keeps the entry as new. */
     @Override
     public void found(long inode, byte[] names, int from, int to) {
         Cgroup cgroup = Objects.requireNonNull(parent);
         int count = cgroup.childCount();
         for (int i = 0; i < count; i++) {
-            int at = next + i < count ? next + i : next + i - count;
+            int at = expectedIndex + i < count ? expectedIndex + i : expectedIndex + i - count;
             if (cgroup.childAt(at).isNamed(names, from, to, inode)) {
                 existingChildren.set(at);
-                next = at + 1 < count ? at + 1 : 0;
+                expectedIndex = at + 1 < count ? at + 1 : 0;
                 return;
             }
         }
@@ -120,31 +124,32 @@ final class NewSubdirectories implements KernelDirectories.Subdirectory {
         }
     }
 
+    /** Keeps a new subdirectory. If the list is full, an older subdirectory replaces the youngest one. */
     private void add(long inode, byte[] names, int from, int to) {
-        if (found.size() >= room) {
+        if (found.size() >= maxFound) {
             hasTooMany = true;
-            if (room <= 0 || inode > found.get(youngest).inode) {
+            if (maxFound <= 0 || inode > found.get(youngestIndex).inode) {
                 return;
             }
         }
         String name = new String(names, from, to - from, StandardCharsets.UTF_8);
-        if (name.indexOf(NO_TEXT) >= 0) {
+        if (name.indexOf(REPLACEMENT_CHARACTER) >= 0) {
             return;
         }
-        if (found.size() >= room) {
-            found.remove(youngest);
+        if (found.size() >= maxFound) {
+            found.remove(youngestIndex);
         }
         found.add(new NewSubdirectory(name, inode));
-        if (found.size() >= room) {
+        if (found.size() >= maxFound) {
             findYoungest();
         }
     }
 
     private void findYoungest() {
-        youngest = 0;
+        youngestIndex = 0;
         for (int i = 1; i < found.size(); i++) {
-            if (found.get(i).inode > found.get(youngest).inode) {
-                youngest = i;
+            if (found.get(i).inode > found.get(youngestIndex).inode) {
+                youngestIndex = i;
             }
         }
     }

@@ -12,6 +12,6 @@ package io.kubepods.linux.cgroup;
 public enum SwapEvents {
     HIGH,
     MAX,
-    /** Also counted if the machine has no swap space. */
+    /** How often swap space could not be allocated. Also counted if the machine has none. */
     FAIL
 }

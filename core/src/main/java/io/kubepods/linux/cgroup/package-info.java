@@ -2,6 +2,19 @@
  * The cgroup v2 tree: which cgroups exist, what their names mean for every kubelet, driver and runtime, and one parser for each of the
  * kernel's files. {@link io.kubepods.linux.cgroup.CgroupReader} fills a {@link io.kubepods.linux.cgroup.CgroupSample} for each cgroup.
  *
+ * <h2>Terms</h2>
+ *
+ * <ul>
+ *   <li>A <em>tick</em> is one round of reads. A parameter {@code now} is its {@link System#nanoTime()}.
+ *   <li>A <em>kubepods tree</em> is the kubelet's cgroup for all pods, with everything below it.
+ *   <li>A <em>listing</em> reads one cgroup's subdirectories. A <em>walk</em> makes the listings that are due.
+ *   <li>A cgroup is <em>left out</em> if it exists but is not in the agent's tree. An <em>abandoned</em> cgroup has no
+ *       process, but was not deleted.
+ *   <li>A <em>sample</em> has the values last read from a cgroup's files. A value is <em>fresh</em> until its file is
+ *       written, or until it <em>expires</em> with age.
+ *   <li>The <em>inner</em> cgroup is the second one that crun creates inside a container's own cgroup, the scope.
+ * </ul>
+ *
  * <h2>An example: a new container</h2>
  *
  * A node has 100 pods. The runtime creates a container in one of them, with a limit of 200m.
