@@ -17,30 +17,29 @@ public final class ErrorCounts {
     /** A file name and its problem: the name of an errno, or {@code malformed}. */
     public record Kind(String file, String problem) {}
 
-    private static final class Seen {
-        final OncePerHour logged = new OncePerHour();
+    private static final class Tally {
+        final OncePerHour warning = new OncePerHour();
         long count;
     }
 
     private final String metric;
-    private final Map<Kind, Seen> seen = new LinkedHashMap<>();
+    private final Map<Kind, Tally> tallies = new LinkedHashMap<>();
 
-    /** @param metric the metric that exports these counts, for the log line */
+    /** Creates empty counts. The log line names {@code metric}, which exports them. */
     public ErrorCounts(String metric) {
         this.metric = metric;
     }
 
     /**
-     * Counts an error.
+     * Counts an error at this {@link System#nanoTime()}, and logs it if its kind is due.
      *
      * @param file the file name, which is the same for all cgroups: cpu.stat, oom_score_adj
      * @param path the full path, for the log line
-     * @param now {@link System#nanoTime()}
      */
     public synchronized void count(String file, String problem, Object path, long now) {
-        Seen errors = seen.computeIfAbsent(new Kind(file, problem), _ -> new Seen());
-        errors.count++;
-        if (errors.logged.isDue(now)) {
+        Tally tally = tallies.computeIfAbsent(new Kind(file, problem), _ -> new Tally());
+        tally.count++;
+        if (tally.warning.isDue(now)) {
             log.warn(
                     "{}: {}. Further errors of this kind are counted in {} and not logged for an hour.",
                     path,
@@ -49,12 +48,13 @@ public final class ErrorCounts {
         }
     }
 
+    /** Returns the number of errors of this kind so far. */
     public synchronized long count(Kind kind) {
-        Seen errors = seen.get(kind);
-        return errors == null ? 0 : errors.count;
+        Tally tally = tallies.get(kind);
+        return tally == null ? 0 : tally.count;
     }
 
-    public synchronized void forEach(ObjLongConsumer<Kind> each) {
-        seen.forEach((kind, errors) -> each.accept(kind, errors.count));
+    public synchronized void forEach(ObjLongConsumer<Kind> action) {
+        tallies.forEach((kind, tally) -> action.accept(kind, tally.count));
     }
 }

@@ -14,6 +14,8 @@ public interface KernelDirectories {
     @FunctionalInterface
     interface Subdirectory {
         /**
+         * Receives one subdirectory, whose name is {@code names} between {@code from} and {@code to}.
+         *
          * @param inode the directory's inode; on cgroup2 this is the cgroup's id, unique until the next boot
          * @param names the buffer with the name, valid only during the call
          */

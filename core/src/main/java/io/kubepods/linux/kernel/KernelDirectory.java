@@ -13,9 +13,10 @@ import java.util.Arrays;
 public final class KernelDirectory {
     static final int CLOSED = -1;
 
-    /** Ends with a zero byte, as the C library needs it. */
+    /** The path in UTF-8. It ends with a zero byte, as the C library needs it. */
     final byte[] path;
 
+    /** True if the descriptor is to stay open after the first use. */
     final boolean isBound;
     int descriptor = CLOSED;
 
@@ -42,7 +43,7 @@ public final class KernelDirectory {
         return descriptor != CLOSED;
     }
 
-    /** The directory {@code name} in this one. See {@link #bound}. */
+    /** Returns the subdirectory with this name. Its descriptor stays open, as for {@link #bound}. */
     public KernelDirectory child(String name) {
         return new KernelDirectory(this + "/" + name, true);
     }
@@ -52,7 +53,7 @@ public final class KernelDirectory {
         return new KernelDirectory(this + "/" + name, false);
     }
 
-    /** True if its path ends with this name. */
+    /** Returns true if the last part of the path equals the bytes between {@code from} and {@code to}. */
     public boolean isNamed(byte[] names, int from, int to) {
         int end = path.length - 1;
         int begin = end - (to - from);

@@ -1,8 +1,6 @@
 package io.kubepods.linux.kernel;
 
-/**
- * Reads pseudo-files. All files of the kernel are read through this interface, so tests can make a single file fail.
- */
+/** Reads pseudo-files. All of the kernel's files are read through it, so tests can make a single file fail. */
 @FunctionalInterface
 public interface KernelFiles {
     /**
@@ -20,11 +18,11 @@ public interface KernelFiles {
     }
 
     /**
-     * Asks a tmpfs of a container how full it is.
+     * Returns the used bytes of a container's tmpfs, or the negative errno.
      *
      * @param root /proc/PID/root, which needs the right to trace the process
-     * @param path a short one below it
-     * @return the used bytes, or the negative errno
+     * @param path the tmpfs below that root; must be short
+     * @param major with {@code minor}, the device number that the tmpfs must have
      */
     default long tmpfsUsage(KernelDirectory root, String path, int major, int minor) {
         return TmpfsUsage.of(root, path, major, minor);

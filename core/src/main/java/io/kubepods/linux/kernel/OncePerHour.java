@@ -1,27 +1,19 @@
 package io.kubepods.linux.kernel;
 
-/**
- * Limits a repeated log line to the first occurrence and then one an hour.
- *
- * <p>Not thread-safe.
- */
+/** Limits a repeated log line to the first occurrence and then one an hour. Not thread-safe. */
 public final class OncePerHour {
-    private static final long AGAIN_NANOS = 3_600_000_000_000L;
+    private static final long INTERVAL_NANOS = 3_600_000_000_000L;
 
-    private boolean said;
-    private long saidAt;
+    private boolean hasLogged;
+    private long loggedAt;
 
-    /**
-     * True if the line must be logged now.
-     *
-     * @param now {@link System#nanoTime()}
-     */
+    /** Returns true if the line must be logged at this {@link System#nanoTime()}, and then starts the next hour. */
     public boolean isDue(long now) {
-        if (said && now - saidAt < AGAIN_NANOS) {
+        if (hasLogged && now - loggedAt < INTERVAL_NANOS) {
             return false;
         }
-        said = true;
-        saidAt = now;
+        hasLogged = true;
+        loggedAt = now;
         return true;
     }
 }

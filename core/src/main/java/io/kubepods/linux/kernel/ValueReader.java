@@ -7,6 +7,7 @@ package io.kubepods.linux.kernel;
  * <p>Used by the thread that holds the sampler's lock.
  */
 public final class ValueReader {
+    /** The values of one file, with their parser. */
     public interface Values {
         /** Makes every value absent. */
         void clear();
@@ -41,7 +42,7 @@ public final class ValueReader {
         return length;
     }
 
-    /** Reads a piece of a file into {@link #text}. See {@link KernelFiles#read}. */
+    /** Reads from this offset into {@link #text}, and counts errors. Returns the length, or the negative errno. */
     public int readText(KernelFile file, long offset, long now) {
         int length = files.read(file, offset, text);
         countUnlessGone(file, length, now);
@@ -61,13 +62,14 @@ public final class ValueReader {
         malformed.count(file.name(), "malformed", file, now);
     }
 
-    /** @param result of a call: a negative errno if it failed */
+    /** Counts a negative result of a call as an error, unless it {@linkplain #isGone is an expected one}. */
     public void countUnlessGone(KernelFile file, long result, long now) {
         if (result < 0 && !isGone(result)) {
             readErrors.count(file.name(), Errno.name((int) -result), file, now);
         }
     }
 
+    /** Returns true if the result is one of the four negative errnos that do not count as errors. */
     public static boolean isGone(long result) {
         return result == -Errno.ENOENT
                 || result == -Errno.ESRCH
