@@ -8,11 +8,11 @@ public enum AdaptiveRuntime {
     NODE,
     DOTNET,
     DATABASE,
-    /** It receives or forwards telemetry. */
+    /** A program that receives or forwards telemetry. */
     COLLECTOR,
     /** Any program that gets its memory limit in an environment variable. */
     ENVIRONMENT,
-    /** It may be any of them, because the agent cannot see the processes. */
+    /** Any runtime is possible, because the agent cannot see the processes. */
     HIDDEN;
 
     /**
@@ -35,16 +35,19 @@ public enum AdaptiveRuntime {
             case "cockroach", "tidb-server", "tikv-server" -> DATABASE;
             // resource.cc of Seastar, dfly_main.cc of Dragonfly, cmd/handler-api.go of MinIO
             case "scylla", "redpanda", "dragonfly", "minio" -> DATABASE;
-            default -> ofPart(name);
+            default -> ofPrefixOrSuffix(name);
         };
     }
 
-    /** Node.js 24 calls its process MainThread. Other programs do too, so that name alone shows no runtime. */
+    /**
+     * Returns true if a process with this name belongs to this runtime. For Node.js that includes MainThread, its name
+     * in version 24. Other programs use that name too, so {@link #of} does not accept it.
+     */
     boolean isProcess(String name) {
         return of(name) == this || (this == NODE && name.equals("MainThread"));
     }
 
-    private static @Nullable AdaptiveRuntime ofPart(String name) {
+    private static @Nullable AdaptiveRuntime ofPrefixOrSuffix(String name) {
         if (name.startsWith("otelcol")) { // its memory_limiter refuses data above a share of the limit
             return COLLECTOR;
         }

@@ -33,7 +33,7 @@ public final class BadnessReader {
         pids = lister.pids();
     }
 
-    /** Call before all containers are read. */
+    /** Resets {@link #cappedContainers}. Call before the containers are read for a sample. */
     public void beginSample() {
         cappedContainers = 0;
     }
@@ -49,13 +49,13 @@ public final class BadnessReader {
     }
 
     /**
-     * Computes the highest OOM badness of a container's processes, among the first 64. Also updates the name of the first one.
+     * Computes the highest OOM badness among a container's first 64 processes. Also updates the name of {@code init}.
      *
      * @param init the first process, as it was just read
      * @param cgroup the cgroup that contains the processes
      * @param threads the number of threads in the container; if the first process has as many, it is the only one
      * @param totalPages the node's memory and swap in pages
-     * @return see {@link ProcessMemory#badness}
+     * @return the badness in pages; {@link Value#ABSENT} if it is unknown, or no process can be killed
      */
     public long readHighest(InitProcess init, Cgroup cgroup, long threads, long totalPages, long now) {
         processCount = Value.ABSENT;
@@ -64,25 +64,26 @@ public final class BadnessReader {
             return Value.ABSENT;
         }
         init.updateCommand(reader.text(), length);
-        long worst = ProcessMemory.badness(memory.usedBytes(), init.oomScoreAdj(), totalPages, pageSize);
+        long highest = ProcessMemory.badness(memory.usedBytes(), init.oomScoreAdj(), totalPages, pageSize);
         if (threads >= 0 && threads == memory.threads()) {
             processCount = 1;
-            return worst;
+            return highest;
         }
         if (lister.list(cgroup, now)) {
             processCount = lister.isTruncated() ? Value.ABSENT : pids.size();
-            cappedContainers += lister.isTruncated() || pids.size() > MAX_COMPARED ? 1 : 0;
+            boolean isCapped = lister.isTruncated() || pids.size() > MAX_COMPARED;
+            cappedContainers += isCapped ? 1 : 0;
             for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {
                 if (pids.get(i) != init.pid()) {
-                    worst = Math.max(worst, badness(pids.get(i), totalPages, now));
+                    highest = Math.max(highest, readBadness(pids.get(i), totalPages, now));
                 }
             }
         }
-        return worst;
+        return highest;
     }
 
-    /** Computes the badness of a process, which may have ended by now. */
-    private long badness(int pid, long totalPages, long now) {
+    /** Returns the badness of one process; {@link Value#ABSENT} if it has exited or cannot be killed. */
+    private long readBadness(int pid, long totalPages, long now) {
         KernelDirectory directory = new KernelDirectory(procfs.resolve(Integer.toString(pid)));
         if (reader.read(new KernelFile(directory, STATUS, KernelFile.Use.RARELY), memory, now) <= 0) {
             return Value.ABSENT;

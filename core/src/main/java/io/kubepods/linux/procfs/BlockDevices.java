@@ -28,7 +28,7 @@ public final class BlockDevices {
 
     private final KernelFile file;
     private byte[] text = {};
-    private byte[] known = {};
+    private byte[] parsedText = {};
     private Map<Integer, String> names = Map.of();
 
     public BlockDevices(Path procfs) {
@@ -47,9 +47,9 @@ public final class BlockDevices {
             end += length;
         }
         boolean isRead = length == 0 || ValueReader.isGone(length);
-        if (isRead && !Arrays.equals(known, 0, known.length, text, 0, end)) {
-            known = Arrays.copyOf(text, end);
-            names = parse(new String(known, StandardCharsets.UTF_8));
+        if (isRead && !Arrays.equals(parsedText, 0, parsedText.length, text, 0, end)) {
+            parsedText = Arrays.copyOf(text, end);
+            names = parse(new String(parsedText, StandardCharsets.UTF_8));
         }
     }
 
@@ -62,7 +62,7 @@ public final class BlockDevices {
         return Map.copyOf(names);
     }
 
-    /** The names by device number: {@code sda}. A new map if any has changed. */
+    /** Returns the names, such as {@code sda}, by device number. The map is replaced only if the file changes. */
     public Map<Integer, String> names() {
         return names;
     }

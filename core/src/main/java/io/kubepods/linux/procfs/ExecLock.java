@@ -12,26 +12,30 @@ import io.kubepods.linux.kernel.ValueReader;
  * <p>A process can enter execve just after this check. So use those files only for a few processes, and only if no other file has the value.
  */
 public final class ExecLock {
+    private static final int PROCESS_ID = 0;
+    private static final int PROGRAM_BYTES = 1;
+
     private final KernelFile file;
     private final int id;
     private final LabelledNumbers status = new LabelledNumbers("Tgid: #", "VmExe: # kB");
 
-    /** Only the main thread can hold the lock, because execve first ends the others. */
+    /** Only the main thread can hold the lock, because execve first terminates the other threads. */
     private boolean mayBeMainThread = true;
 
-    /** @param id of the process or thread that the directory describes */
+    /** Takes the /proc directory of a process or thread, and its id. */
     public ExecLock(KernelDirectory directory, int id) {
         this.id = id;
         file = new KernelFile(directory, InitProcessReader.STATUS, KernelFile.Use.RARELY);
     }
 
+    /** Returns true if the process seems to be inside execve, so that reading those files could block. */
     public boolean mayBeHeld(ValueReader reader, long now) {
         if (!mayBeMainThread) {
             return false;
         }
         int length = reader.readText(file, 0, now);
         status.parse(reader.text(), Math.max(0, length));
-        mayBeMainThread = status.get(0) < 0 || status.get(0) == id;
-        return status.get(1) == 0; // it has its new address space, but no program in it yet
+        mayBeMainThread = status.get(PROCESS_ID) < 0 || status.get(PROCESS_ID) == id;
+        return status.get(PROGRAM_BYTES) == 0; // the new address space exists, but has no program yet
     }
 }

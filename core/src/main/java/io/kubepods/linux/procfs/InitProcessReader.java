@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * The kernel lists processes in the order in which they joined the cgroup (css_set_move_task, Linux 6.12).
  */
 public final class InitProcessReader {
-
     /** The most processes of a container whose files are compared. */
     static final int MAX_COMPARED = 64;
 
@@ -36,8 +35,8 @@ public final class InitProcessReader {
     static final String OPEN_FILES = "Max open files #";
 
     /** The order in which processes are preferred. A container inside the container also has a process number 1, in a deeper namespace. */
-    private static final Comparator<Candidate> FIRST = Comparator.comparing((Candidate each) -> !each.status.isInit())
-            .thenComparingInt(each -> each.status.namespaces());
+    private static final Comparator<Candidate> BEST_FIRST = Comparator.comparing((Candidate c) -> !c.status.isInit())
+            .thenComparingInt(c -> c.status.namespaces());
 
     private record Candidate(int pid, ProcessStatus status) {}
 
@@ -70,15 +69,17 @@ public final class InitProcessReader {
         for (int i = 0; i < Math.min(pids.size(), ProcessLister.MAX_SEARCHED); i++) {
             KernelDirectory directory = directory(pids.get(i));
             ProcessStatus status = readStatus(directory, now);
-            if (status.isComplete() && (status.isInit() || !pids.contains(status.parentPid()))) {
-                Candidate each = new Candidate(pids.get(i), status);
-                if (best == null || FIRST.compare(each, best) < 0) {
-                    best = each;
+            boolean mayBeFirst = status.isComplete() && (status.isInit() || !pids.contains(status.parentPid()));
+            if (mayBeFirst) {
+                Candidate candidate = new Candidate(pids.get(i), status);
+                if (best == null || BEST_FIRST.compare(candidate, best) < 0) {
+                    best = candidate;
                 }
             }
         }
         if (best == null) {
-            cappedContainers += lister.isTruncated() || pids.size() > ProcessLister.MAX_SEARCHED ? 1 : 0;
+            boolean isCapped = lister.isTruncated() || pids.size() > ProcessLister.MAX_SEARCHED;
+            cappedContainers += isCapped ? 1 : 0;
             return null;
         }
         KernelDirectory directory = KernelDirectory.bound(procfs.resolve(Integer.toString(best.pid)));
@@ -89,23 +90,22 @@ public final class InitProcessReader {
     }
 
     /**
-     * Reads oom_score_adj and oom_score of a process.
-     *
-     * @return false if it has ended, even if another process has its number now
+     * Reads a process's oom_score, and its oom_score_adj if that may have changed. Returns false if the process has
+     * exited, even if another process has its number.
      */
     public boolean read(InitProcess process, long now) {
-        long before = process.score.get();
+        long previousScore = process.score.get();
         if (process.isReplaced(posix) || ValueReader.isGone(reader.read(process.scoreFile, process.score, now))) {
             return false;
         }
         // A new adjustment nearly always changes the score. The exceptions are found by a read in each minute.
         boolean isDue = process.adjustmentCheck.isDue(Recheck.MINUTE, now);
-        if (!isDue && process.isAdjustmentStable && process.score.get() == before) {
+        if (!isDue && process.isAdjustmentStable && process.score.get() == previousScore) {
             return true;
         }
-        long known = process.oomScoreAdj();
+        long previousAdj = process.oomScoreAdj();
         int result = reader.read(process.adjustmentFile, process.adjustment, now);
-        process.isAdjustmentStable = known != Value.ABSENT && process.oomScoreAdj() == known;
+        process.isAdjustmentStable = previousAdj != Value.ABSENT && process.oomScoreAdj() == previousAdj;
         return !ValueReader.isGone(result);
     }
 
@@ -115,7 +115,7 @@ public final class InitProcessReader {
             KernelFile file = new KernelFile(process.directory, LIMITS, KernelFile.Use.RARELY);
             int length = reader.readText(file, 0, now);
             boolean isKnown = openFilesLimit.parse(reader.text(), Math.max(0, length));
-            if (length > 0 && !isKnown) { // empty if the process has just ended
+            if (length > 0 && !isKnown) { // empty if the process has just exited
                 reader.countMalformed(file, now);
             }
             process.openFilesLimit = openFilesLimit.get(0);
@@ -126,7 +126,7 @@ public final class InitProcessReader {
         return new KernelDirectory(procfs.resolve(Integer.toString(pid)));
     }
 
-    /** True if the process is in the cgroup, and no other one. Then {@link #find} would find it again. */
+    /** Returns true if this process is the only one in the cgroup. Then {@link #find} would find it again. */
     public boolean isAlone(InitProcess process, Cgroup cgroup, long now) {
         return lister.listOwn(cgroup, now) && pids.size() == 1 && pids.get(0) == process.pid();
     }
@@ -146,7 +146,7 @@ public final class InitProcessReader {
         return false;
     }
 
-    /** Searches the first 64 processes of a container. The result has no name, and keeps no descriptor open. */
+    /** Returns the first wanted process among a container's first 64, or null. It has no name and no open file. */
     public @Nullable InitProcess findAny(Cgroup cgroup, Predicate<InitProcess> isWanted, long now) {
         readPids(cgroup, now);
         for (int i = 0; i < Math.min(pids.size(), MAX_COMPARED); i++) {

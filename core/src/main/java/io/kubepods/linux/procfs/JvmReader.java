@@ -13,16 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link JvmSigns} from /proc/PID/status, /proc/meminfo and /proc/cgroups. */
 public final class JvmReader {
-    /** With fewer, it may not have reserved its heap yet. */
-    private static final int LEAST_THREADS = 8;
+    /** A JVM with fewer threads may not have reserved its heap yet. */
+    private static final int MIN_THREADS = 8;
 
     /**
-     * The last column is 1 if the controller is enabled. Since 6.12, Linux leaves out those that were built without cgroup v1. A JVM then
-     * ignores all limits (JDK-8346874). JDK 25 has the fix, JDK-8349988, and so do the latest updates of older versions.
+     * Matches an enabled controller in /proc/cgroups, whose last column is 1. Since 6.12, Linux leaves out those that
+     * were built without cgroup v1. A JVM then ignores all limits (JDK-8346874). JDK 25 has the fix, JDK-8349988, and
+     * so do the latest updates of older versions.
      */
     private static final Pattern CONTROLLER = Pattern.compile("(?m)^(cpuset|cpu|cpuacct|memory)\t.*\t1$");
 
-    private static final int CONTROLLERS = 4;
+    private static final int CONTROLLER_COUNT = 4;
 
     private final ValueReader reader;
     private final Path procfs;
@@ -32,22 +33,25 @@ public final class JvmReader {
         this.procfs = procfs;
     }
 
-    /** Returns null while the JVM starts, and after its end. */
+    /** Returns the signs of a JVM's process; null while the JVM starts, and after it has exited. */
     public @Nullable JvmSigns read(int pid, List<String> threadNames, long now) {
         LabelledNumbers status =
-                numbers(procfs.resolve(Integer.toString(pid)), "status", now, "VmSize: # kB", "Threads: #");
-        if (status.get(0) < 0 || status.get(1) < LEAST_THREADS) {
+                readNumbers(procfs.resolve(Integer.toString(pid)), "status", now, "VmSize: # kB", "Threads: #");
+        long addressBytes = status.get(0);
+        long threads = status.get(1);
+        if (addressBytes < 0 || threads < MIN_THREADS) {
             return null;
         }
         return new JvmSigns(
                 leastVersion(threadNames),
-                status.get(0),
-                status.get(1),
+                addressBytes,
+                threads,
                 threadNames.stream().anyMatch(name -> name.startsWith("ZWorker") || name.startsWith("XWorker")),
-                numbers(procfs, "meminfo", now, "MemTotal: # kB").get(0),
+                readNumbers(procfs, "meminfo", now, "MemTotal: # kB").get(0),
                 areControllersListed(now));
     }
 
+    /** Returns the oldest version of Java that has threads with these names. */
     private static int leastVersion(List<String> threadNames) {
         if (threadNames.contains("Monitor Deflati")) {
             return 16;
@@ -57,14 +61,11 @@ public final class JvmReader {
 
     private boolean areControllersListed(long now) {
         int length = readText(procfs, "cgroups", now);
-        return CONTROLLER
-                        .matcher(new String(reader.text(), 0, length, ISO_8859_1))
-                        .results()
-                        .count()
-                == CONTROLLERS;
+        String text = new String(reader.text(), 0, length, ISO_8859_1);
+        return CONTROLLER.matcher(text).results().count() == CONTROLLER_COUNT;
     }
 
-    private LabelledNumbers numbers(Path directory, String name, long now, String... patterns) {
+    private LabelledNumbers readNumbers(Path directory, String name, long now, String... patterns) {
         LabelledNumbers numbers = new LabelledNumbers(patterns);
         int length = readText(directory, name, now);
         numbers.parse(reader.text(), length);

@@ -8,17 +8,18 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
- * Numbers in a file whose lines have different formats. A pattern is the beginning of a line: {@code #} stands for a number, of which the
- * last is the value, and a blank for any blanks and tabs. Kilobytes are converted to bytes.
+ * Finds numbers in a file whose lines have different formats. Each pattern describes the beginning of a line. In it,
+ * {@code #} stands for a number, and a blank for any blanks and tabs. The last number is the pattern's value. Kilobytes
+ * are converted to bytes.
  *
  * <pre>
- * MemTotal: # kB
- * TCP: inuse # orphan # tw #
+ * MemTotal: # kB               "MemTotal:  2 kB" gives 2048
+ * TCP: inuse # orphan # tw #   "TCP: inuse 5 orphan 0 tw 3" gives 3
  * </pre>
  */
 final class LabelledNumbers implements ValueReader.Values {
     /** A larger number of kilobytes does not fit into a long as bytes. */
-    private static final long LARGEST = Long.MAX_VALUE / 1_024;
+    private static final long MAX_KILOBYTES = Long.MAX_VALUE / 1_024;
 
     private final byte[][] patterns;
     private final long[] values;
@@ -45,12 +46,12 @@ final class LabelledNumbers implements ValueReader.Values {
         Arrays.fill(values, value);
     }
 
-    /** Returns false if the first pattern has no value. The kernel may leave out the others. */
+    /** Finds each pattern's value. Returns false if the first has none; the kernel may leave out the others. */
     @Override
     public boolean parse(byte[] text, int length) {
         clear();
-        int missing = patterns.length;
-        for (int line = 0; line < length && missing > 0; ) {
+        int missingCount = patterns.length;
+        for (int line = 0; line < length && missingCount > 0; ) {
             int end = InterfaceFile.endOfLine(text, line, length);
             if (end == length) {
                 break; // an incomplete line
@@ -59,7 +60,7 @@ final class LabelledNumbers implements ValueReader.Values {
                 if (text[line] == patterns[i][0] && values[i] == Value.ABSENT) {
                     values[i] = match(patterns[i], text, line, end);
                     if (values[i] != Value.ABSENT) {
-                        missing--;
+                        missingCount--;
                     }
                 }
             }
@@ -68,6 +69,7 @@ final class LabelledNumbers implements ValueReader.Values {
         return values[0] != Value.ABSENT;
     }
 
+    /** Returns the pattern's value in one line; {@link Value#ABSENT} if the line does not match. */
     private static long match(byte[] pattern, byte[] text, int from, int end) {
         long number = Value.ABSENT;
         int at = from;
@@ -75,7 +77,7 @@ final class LabelledNumbers implements ValueReader.Values {
             if (expected == '#') {
                 int to = InterfaceFile.endOfWord(text, at, end);
                 number = Value.parse(text, at, to);
-                if (number < 0 || number > LARGEST) {
+                if (number < 0 || number > MAX_KILOBYTES) {
                     return Value.ABSENT;
                 }
                 at = to;

@@ -39,11 +39,12 @@ public final class NetDev {
 
     private static final Counter[] COUNTERS = Counter.values();
     private static final int COLUMNS = 16;
-    private static final int LONGEST_LINE = 512;
+    private static final int MAX_LINE_BYTES = 512;
 
     /** cAdvisor leaves out interfaces whose names begin like this: loopback, and the node's ends of containers' interfaces. */
-    private static final String[] LEFT_OUT = {"lo", "veth", "docker", "nerdctl"};
+    private static final String[] LEFT_OUT_PREFIXES = {"lo", "veth", "docker", "nerdctl"};
 
+    /** One network interface, with the counters of the last read. */
     public static final class Interface {
         private final String name;
         private final byte[] nameBytes;
@@ -69,14 +70,14 @@ public final class NetDev {
     private final long[] columns = new long[COLUMNS];
     private List<Interface> interfaces = List.of();
 
-    /** @param maxInterfaces how many interfaces are kept, because a pod can create any number */
+    /** Keeps at most this many interfaces, because a pod can create any number. */
     NetDev(int maxInterfaces) {
         this.maxInterfaces = maxInterfaces;
     }
 
     /** The most bytes to read from the file. */
     int maxBytes() {
-        return maxInterfaces * LONGEST_LINE;
+        return maxInterfaces * MAX_LINE_BYTES;
     }
 
     /** The interfaces of the last read. The list is replaced only if an interface was added or removed. */
@@ -84,7 +85,7 @@ public final class NetDev {
         return interfaces;
     }
 
-    /** Call before the first piece. */
+    /** Begins a read of the file, by marking all interfaces as not seen. Call before the first piece. */
     void begin() {
         for (int i = 0; i < known.size(); i++) {
             known.get(i).isSeen = false;
@@ -93,25 +94,25 @@ public final class NetDev {
 
     /** Parses a piece. Returns false if a line is malformed; its interface is left out. */
     boolean parse(byte[] text, int length) {
-        boolean wellFormed = true;
-        int next = 0;
+        boolean isWellFormed = true;
+        int expectedIndex = 0;
         for (int line = 0; line < length; ) {
             int end = InterfaceFile.endOfLine(text, line, length);
             int from = InterfaceFile.skipBlanks(text, line, end);
             int colon = InterfaceFile.indexOf(':', text, from, end);
-            if (colon < end) { // the two headers have none
+            if (colon < end) { // the two header lines have no colon
                 if (end == length || colon == from || !parseColumns(text, colon + 1, end)) {
-                    wellFormed = false;
+                    isWellFormed = false;
                 } else if (!isLeftOut(text, from, colon)) {
-                    next = keep(next, text, from, colon);
+                    expectedIndex = storeInterface(expectedIndex, text, from, colon);
                 }
             }
             line = end + 1;
         }
-        return wellFormed;
+        return isWellFormed;
     }
 
-    /** Call after the last piece. Returns true if {@link #interfaces} is a new list. */
+    /** Ends a read, and drops the interfaces that were not seen. Returns true if {@link #interfaces} is a new list. */
     boolean end() {
         boolean isNew = known.removeIf(each -> !each.isSeen) || known.size() > interfaces.size();
         if (isNew) {
@@ -120,6 +121,7 @@ public final class NetDev {
         return isNew;
     }
 
+    /** Parses a line's numbers into {@link #columns}. Returns false unless there are exactly 16 valid ones. */
     private boolean parseColumns(byte[] text, int from, int end) {
         int at = InterfaceFile.skipBlanks(text, from, end);
         int count = 0;
@@ -135,7 +137,7 @@ public final class NetDev {
     }
 
     private static boolean isLeftOut(byte[] text, int from, int to) {
-        for (String prefix : LEFT_OUT) {
+        for (String prefix : LEFT_OUT_PREFIXES) {
             int end = Math.min(to, from + prefix.length());
             int at = from;
             while (at < end && (text[at] | 0x20) == prefix.charAt(at - from)) { // in lower case
@@ -154,7 +156,7 @@ public final class NetDev {
      * @param expected the interface's index if nothing has changed
      * @return the expected index of the next one
      */
-    private int keep(int expected, byte[] text, int from, int to) {
+    private int storeInterface(int expected, byte[] text, int from, int to) {
         int count = known.size();
         for (int i = 0, at = expected; i < count; i++, at++) {
             if (at >= count) {
@@ -163,7 +165,7 @@ public final class NetDev {
             Interface each = known.get(at);
             if (Arrays.equals(each.nameBytes, 0, each.nameBytes.length, text, from, to)) {
                 if (!each.isSeen) {
-                    store(each);
+                    storeCounters(each);
                 }
                 return at + 1;
             }
@@ -173,13 +175,13 @@ public final class NetDev {
             if (name.indexOf('\uFFFD') < 0) { // otherwise two interfaces could have the same label
                 Interface found = new Interface(name, Arrays.copyOfRange(text, from, to));
                 known.add(found);
-                store(found);
+                storeCounters(found);
             }
         }
         return known.size();
     }
 
-    private void store(Interface each) {
+    private void storeCounters(Interface each) {
         each.isSeen = true;
         for (Counter counter : COUNTERS) {
             each.counters[counter.ordinal()] = columns[counter.column];

@@ -7,18 +7,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The counters of a pod's network namespace, which its containers share, as {@link NetworkReader} read them last.
+ * The counters of a pod's network namespace, which its containers share. {@link NetworkReader} fills them. A counter is
+ * {@link Value#ABSENT} if it is unknown, or if the kernel does not handle the pod's connections.
  */
 public final class NetworkNamespace {
     /** A pod has one interface, or a few with Multus. Its processes may create any number. */
-    private static final int MOST_INTERFACES = 64;
+    private static final int MAX_INTERFACES = 64;
 
     /**
-     * The counters of connections are read again after so long: in every fourth scrape, if there are four in a minute. For a pod, the kernel
-     * needs about 45 µs, as much as for a tenth of everything else (250 pods, two CPUs, Linux 6.18).
+     * The interval between reads of the connections' counters: every fourth scrape, if there are four in a minute. For
+     * a pod, the kernel needs about 45 µs, as much as for a tenth of everything else (250 pods, two CPUs, Linux 6.18).
      */
-    private static final long CONNECTIONS_AGAIN_NANOS = 55_000_000_000L;
+    private static final long CONNECTIONS_INTERVAL_NANOS = 55_000_000_000L;
 
+    // The positions of the counters in tcp, listening and sockets below.
     private static final int IN_SEGS = 0;
     private static final int OUT_SEGS = 1;
     private static final int RETRANS_SEGS = 2;
@@ -29,7 +31,7 @@ public final class NetworkNamespace {
     static final int UDP_SOCKETS = 1;
     static final int TIME_WAIT = 2;
 
-    final NetDev devices = new NetDev(MOST_INTERFACES);
+    final NetDev devices = new NetDev(MAX_INTERFACES);
     final ProtocolCounters tcp = new ProtocolCounters("Tcp", "InSegs", "OutSegs", "RetransSegs");
     final ProtocolCounters listening =
             new ProtocolCounters("TcpExt", "ListenOverflows", "ListenDrops", "TCPSynRetrans");
@@ -51,33 +53,34 @@ public final class NetworkNamespace {
     /** The time of the read before the one in which the overflows last rose; {@link Value#ABSENT} if none has shown a rise. */
     private long overflowedAfter = Value.ABSENT;
 
-    /** A process in this namespace, and the pod's first process when it was found. */
+    /** A process in this namespace, through which its files are read; null if none was found. */
     @Nullable
     InitProcess member;
 
+    /** The pod's first process at the time when {@link #member} was searched. */
     @Nullable
     InitProcess foundFor;
 
     final Recheck search = new Recheck(0);
 
-    /** A new list if there is another interface, or one less. */
+    /** Returns the interfaces. The list is replaced only if an interface was added or removed. */
     public List<NetDev.Interface> interfaces() {
         return devices.interfaces();
     }
 
-    /** TCP segments sent, without retransmitted ones; {@link Value#ABSENT} if the kernel does not handle the pod's connections. */
+    /** Returns the number of TCP segments sent, without retransmitted ones. */
     public long sentSegments() {
-        return ifUsed(tcp.get(OUT_SEGS));
+        return absentIfUnused(tcp.get(OUT_SEGS));
     }
 
     public long retransmittedSegments() {
-        return ifUsed(tcp.get(RETRANS_SEGS));
+        return absentIfUnused(tcp.get(RETRANS_SEGS));
     }
 
-    /** Like {@link #retransmittedSegments}, without attempts to connect: those are also repeated if nothing has this address. */
+    /** Returns the retransmitted segments without attempts to connect, which also repeat if no host answers. */
     public long retransmittedInConnections() {
         long attempts = listening.get(SYN_RETRANS);
-        return attempts == Value.ABSENT ? Value.ABSENT : ifUsed(Math.max(0, tcp.get(RETRANS_SEGS) - attempts));
+        return attempts == Value.ABSENT ? Value.ABSENT : absentIfUnused(Math.max(0, tcp.get(RETRANS_SEGS) - attempts));
     }
 
     /**
@@ -85,7 +88,7 @@ public final class NetworkNamespace {
      * connection may count several times.
      */
     public long listenOverflows() {
-        return ifUsed(listening.get(LISTEN_OVERFLOWS));
+        return absentIfUnused(listening.get(LISTEN_OVERFLOWS));
     }
 
     /** True if an overflow is known to have happened within this time before the last read. */
@@ -95,52 +98,52 @@ public final class NetworkNamespace {
 
     /** Attempts to connect that were dropped for any reason, overflows included. */
     public long listenDrops() {
-        return ifUsed(listening.get(LISTEN_DROPS));
+        return absentIfUnused(listening.get(LISTEN_DROPS));
     }
 
     /** Open TCP sockets, without connections in TIME_WAIT. */
     public long tcpSockets() {
-        return ifUsed(sockets(TCP_SOCKETS));
+        return absentIfUnused(socketCount(TCP_SOCKETS));
     }
 
     public long timeWaitSockets() {
-        return ifUsed(sockets.get(TIME_WAIT));
+        return absentIfUnused(sockets.get(TIME_WAIT));
     }
 
     public long udpSockets() {
-        return ifUsed(sockets(UDP_SOCKETS));
+        return absentIfUnused(socketCount(UDP_SOCKETS));
     }
 
     /** The sockets of both versions of IP. */
-    private long sockets(int protocol) {
+    private long socketCount(int protocol) {
         long ofIpv4 = sockets.get(protocol);
         long ofIpv6 = sockets6.get(protocol);
         return ofIpv4 == Value.ABSENT || ofIpv6 == Value.ABSENT ? Value.ABSENT : ofIpv4 + ofIpv6;
     }
 
     /**
-     * gVisor and Kata have their own TCP. Then the kernel's counters stay 0, which says nothing about the pod. The same applies to a pod
-     * that has no socket and never had a connection.
+     * Returns the value, or {@link Value#ABSENT} if the kernel has seen no socket and no TCP segment of the pod. gVisor
+     * and Kata have their own TCP, so the kernel's counters stay 0 and say nothing about such a pod.
      */
-    private long ifUsed(long value) {
-        boolean isUsed =
-                tcp.get(IN_SEGS) > 0 || tcp.get(OUT_SEGS) > 0 || sockets(TCP_SOCKETS) > 0 || sockets(UDP_SOCKETS) > 0;
+    private long absentIfUnused(long value) {
+        boolean hasSegments = tcp.get(IN_SEGS) > 0 || tcp.get(OUT_SEGS) > 0;
+        boolean isUsed = hasSegments || socketCount(TCP_SOCKETS) > 0 || socketCount(UDP_SOCKETS) > 0;
         return isUsed ? value : Value.ABSENT;
     }
 
-    /** True if the counters of connections are this process's and recent enough. */
+    /** Returns true if the connections' counters were read through this process, and are not due yet. */
     boolean areConnectionsKnown(InitProcess process, long now) {
         return connectionsOf == process && now - connectionsDueAt < 0;
     }
 
-    /** Call after they were read without an error. */
+    /** Records a successful read of the connections' counters: schedules the next, and notes new overflows. */
     void connectionsWereRead(InitProcess process, long now) {
-        // The first time by the process's number, so that the pods take turns.
-        long delay = connectionsOf == process
-                ? CONNECTIONS_AGAIN_NANOS
-                : CONNECTIONS_AGAIN_NANOS / 64 * (process.pid() % 64);
+        // The first delay depends on the pid, so that the pods take turns.
+        long delayNanos = connectionsOf == process
+                ? CONNECTIONS_INTERVAL_NANOS
+                : CONNECTIONS_INTERVAL_NANOS / 64 * (process.pid() % 64);
         connectionsOf = process;
-        connectionsDueAt = now + delay;
+        connectionsDueAt = now + delayNanos;
         long overflows = listening.get(LISTEN_OVERFLOWS);
         if (lastOverflows != Value.ABSENT && overflows > lastOverflows) {
             overflowedAfter = connectionsReadAt;

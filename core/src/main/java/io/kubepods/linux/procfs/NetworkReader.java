@@ -23,29 +23,29 @@ import org.jspecify.annotations.Nullable;
  * <p>No file stays open, because that would keep the network namespace of a deleted pod, with its interfaces.
  */
 public final class NetworkReader {
-    /** Many network plugins create one for each pod. */
-    private static final int MOST_INTERFACES_OF_NODE = 4_096;
+    /** The most interfaces that are kept for the node. Many network plugins create one for each pod. */
+    private static final int MAX_NODE_INTERFACES = 4_096;
 
     private final PosixFiles posix;
     private final ValueReader reader;
-    private final KernelDirectory firstProcess;
+    private final KernelDirectory processOne;
     private final KernelFile dev;
     private final KernelFile snmp;
     private final KernelFile netstat;
     private final KernelFile sockstat;
     private final KernelFile sockstat6;
-    private final NetDev node = new NetDev(MOST_INTERFACES_OF_NODE);
+    private final NetDev node = new NetDev(MAX_NODE_INTERFACES);
 
     /** The inode of the node's own net/dev; negative if it is unknown. */
-    private long nodesInode = -Errno.ENOENT;
+    private long nodeNetDevInode = -Errno.ENOENT;
 
     private boolean hasIpv6;
 
     public NetworkReader(PosixFiles posix, ValueReader reader, Path procfs) {
         this.posix = posix;
         this.reader = reader;
-        firstProcess = new KernelDirectory(procfs.resolve("1"));
-        dev = new KernelFile(firstProcess, new KernelFile.Name("net/dev"), Use.IN_PIECES);
+        processOne = new KernelDirectory(procfs.resolve("1"));
+        dev = new KernelFile(processOne, new KernelFile.Name("net/dev"), Use.IN_PIECES);
         snmp = file("net/snmp");
         netstat = file("net/netstat");
         sockstat = file("net/sockstat");
@@ -53,7 +53,7 @@ public final class NetworkReader {
     }
 
     private KernelFile file(String name) {
-        return new KernelFile(firstProcess, new KernelFile.Name(name), Use.RARELY);
+        return new KernelFile(processOne, new KernelFile.Name(name), Use.RARELY);
     }
 
     /**
@@ -62,13 +62,13 @@ public final class NetworkReader {
      * @param isVisible false if process 1 is not the node's, because this agent has its own pid namespace
      */
     public void findNode(boolean isVisible) {
-        nodesInode = isVisible ? posix.inode(dev.in(firstProcess)) : -Errno.ENOENT;
-        hasIpv6 = posix.inode(sockstat6.in(firstProcess)) != -Errno.ENOENT;
+        nodeNetDevInode = isVisible ? posix.inode(dev.in(processOne)) : -Errno.ENOENT;
+        hasIpv6 = posix.inode(sockstat6.in(processOne)) != -Errno.ENOENT;
     }
 
     /** Reads the node's own interfaces. Returns true if {@link #nodesInterfaces} is a new list. */
     public boolean readNodesInterfaces(long now) {
-        return readInterfaces(node, nodesInode > 0 ? firstProcess : null, now);
+        return readInterfaces(node, nodeNetDevInode > 0 ? processOne : null, now);
     }
 
     public List<NetDev.Interface> nodesInterfaces() {
@@ -78,14 +78,15 @@ public final class NetworkReader {
     /**
      * Reads the interfaces of a pod.
      *
-     * @param process in the pod's network namespace; null if there is none. If it is in the node's, the pod has no interfaces of its own.
+     * @param process one of the pod's, or null. If it uses the node's network, the pod has no interfaces of its own
      * @return true if {@link NetworkNamespace#interfaces} is a new list
      */
     public boolean readInterfaces(NetworkNamespace pod, @Nullable InitProcess process, long now) {
-        return readInterfaces(
-                pod.devices, process != null && hasOwnNetwork(process, now) ? process.directory : null, now);
+        KernelDirectory directory = process != null && hasOwnNetwork(process, now) ? process.directory : null;
+        return readInterfaces(pod.devices, directory, now);
     }
 
+    /** Reads net/dev of a process; null gives no interfaces. Returns true if the list of interfaces is new. */
     private boolean readInterfaces(NetDev devices, @Nullable KernelDirectory process, long now) {
         devices.begin();
         if (process == null) {
@@ -111,7 +112,8 @@ public final class NetworkReader {
     }
 
     /**
-     * Reads the counters of a pod's connections and sockets, at most about once a minute. See {@link #readInterfaces} for the process.
+     * Reads the counters of a pod's connections and sockets, at most about once a minute. Clears them if the process is
+     * null or has no network of its own.
      */
     public void readConnections(NetworkNamespace pod, @Nullable InitProcess process, long now) {
         if (process != null && pod.areConnectionsKnown(process, now)) {
@@ -121,11 +123,11 @@ public final class NetworkReader {
             pod.clearConnections();
             return;
         }
-        boolean isComplete = read(snmp, process, pod.tcp, now);
-        isComplete &= read(netstat, process, pod.listening, now);
-        isComplete &= read(sockstat, process, pod.sockets, now);
+        boolean isComplete = readCounters(snmp, process, pod.tcp, now);
+        isComplete &= readCounters(netstat, process, pod.listening, now);
+        isComplete &= readCounters(sockstat, process, pod.sockets, now);
         if (hasIpv6) {
-            isComplete &= read(sockstat6, process, pod.sockets6, now);
+            isComplete &= readCounters(sockstat6, process, pod.sockets6, now);
         } else {
             pod.sockets6.fill(0);
         }
@@ -134,7 +136,10 @@ public final class NetworkReader {
         }
     }
 
-    /** Returns no address if they are not all known. The kernel walks the connections of the whole node for this, so use it rarely. */
+    /**
+     * Returns the TCP addresses on which a pod listens; none if they are not all known. Use it rarely, because the
+     * kernel walks the connections of the whole node for it.
+     */
     public List<String> readListeners(@Nullable InitProcess process, long now) {
         if (process == null || !hasOwnNetwork(process, now)) {
             return List.of();
@@ -152,7 +157,8 @@ public final class NetworkReader {
     }
 
     /**
-     * Finds a process in the pod's network. The first process may be in an empty network of its own, as gVisor's gofer is.
+     * Returns a process in the pod's network: usually the first one, which is also the fallback. The first process
+     * may be in an empty network of its own, as gVisor's gofer is. The result is cached for up to five minutes.
      *
      * @param mayBeOutside true if the first process may use the node's network although the pod does not, as Kata's shim does
      * @param others searches the pod's other processes
@@ -164,19 +170,20 @@ public final class NetworkReader {
             Supplier<@Nullable InitProcess> others,
             long now) {
         InitProcess member = pod.member;
-        if (pod.search.isDue(Recheck.FIVE_MINUTES, now)
-                || member == null
-                || pod.foundFor != first
-                || (member != first && member.isReplaced(posix))) {
-            boolean isFirst = hasOwnNetwork(first, now) ? isConnected(first, now) : !mayBeOutside;
-            member = isFirst ? first : others.get();
+        boolean isSearchDue = pod.search.isDue(Recheck.FIVE_MINUTES, now) || pod.foundFor != first;
+        if (isSearchDue || member == null || (member != first && member.isReplaced(posix))) {
+            boolean isFirstInNetwork = hasOwnNetwork(first, now) ? isConnected(first, now) : !mayBeOutside;
+            member = isFirstInNetwork ? first : others.get();
             pod.member = member;
             pod.foundFor = first;
         }
         return member == null ? first : member;
     }
 
-    /** True if the process has a pod's network. An empty one has interfaces too: tunnel drivers add tunl0 and others to each namespace. */
+    /**
+     * Returns true if the process has a pod's network: one with eth0, or with an interface that has had packets. An
+     * empty network has interfaces too, because tunnel drivers add tunl0 and others to each namespace.
+     */
     public boolean isConnected(InitProcess process, long now) {
         NetworkNamespace probe = new NetworkNamespace();
         readInterfaces(probe, process, now);
@@ -185,18 +192,18 @@ public final class NetworkReader {
                         || each.get(NetDev.Counter.RECEIVED_PACKETS) + each.get(NetDev.Counter.SENT_PACKETS) > 0);
     }
 
-    /** Returns false if the file cannot be read, so that it is tried again in the next scrape. */
-    private boolean read(KernelFile file, InitProcess process, ValueReader.Values counters, long now) {
+    /** Reads one file of a process. Returns false if it cannot be read, so that the next scrape tries again. */
+    private boolean readCounters(KernelFile file, InitProcess process, ValueReader.Values counters, long now) {
         return reader.read(file.in(process.directory), counters, now) >= 0;
     }
 
-    /** False if the process has ended or uses the node's network, or if that is unknown. */
+    /** Returns true if the process is known to exist, and to use another network namespace than the node. */
     private boolean hasOwnNetwork(InitProcess process, long now) {
-        if (nodesInode < 0 || process.isReplaced(posix)) {
+        if (nodeNetDevInode < 0 || process.isReplaced(posix)) {
             return false;
         }
         long inode = posix.inode(dev.in(process.directory));
         reader.countUnlessGone(dev, inode, now);
-        return inode > 0 && inode != nodesInode;
+        return inode > 0 && inode != nodeNetDevInode;
     }
 }

@@ -19,16 +19,16 @@ final class ProcessIds {
 
     private int[] pids = new int[16];
     private int size;
-    private boolean outside;
-    private boolean wellFormed;
+    private boolean hasOutsideProcess;
+    private boolean isWellFormed;
     /** The line so far: its number, {@link #NO_DIGIT} or {@link #MALFORMED}. */
-    private long line;
+    private long lineValue;
 
     void clear() {
         size = 0;
-        outside = false;
-        line = NO_DIGIT;
-        wellFormed = true;
+        hasOutsideProcess = false;
+        lineValue = NO_DIGIT;
+        isWellFormed = true;
     }
 
     /** Parses the next piece of the file. Skips lines that are not a process id; {@link #end} reports them. */
@@ -36,29 +36,29 @@ final class ProcessIds {
         for (int at = 0; at < length; at++) {
             int digit = text[at] - '0';
             if (text[at] == '\n') {
-                add(line);
-                line = NO_DIGIT;
-            } else if (digit >= 0 && digit <= 9 && line <= Integer.MAX_VALUE) {
-                line = Math.max(0, line) * 10 + digit;
+                add(lineValue);
+                lineValue = NO_DIGIT;
+            } else if (digit >= 0 && digit <= 9 && lineValue <= Integer.MAX_VALUE) {
+                lineValue = Math.max(0, lineValue) * 10 + digit;
             } else {
-                line = MALFORMED;
+                lineValue = MALFORMED;
             }
         }
     }
 
     /** Ends a file, so that the next one can be added. Returns false if the file had a malformed line. */
     boolean end() {
-        boolean ended = wellFormed && line == NO_DIGIT;
-        line = NO_DIGIT;
-        wellFormed = true;
-        return ended;
+        boolean wasWellFormed = isWellFormed && lineValue == NO_DIGIT;
+        lineValue = NO_DIGIT;
+        isWellFormed = true;
+        return wasWellFormed;
     }
 
     private void add(long pid) {
         if (pid == 0) {
-            outside = true;
+            hasOutsideProcess = true;
         } else if (pid == NO_DIGIT || pid > Integer.MAX_VALUE) {
-            wellFormed = false;
+            isWellFormed = false;
         } else {
             if (size == pids.length) {
                 pids = Arrays.copyOf(pids, size * 2);
@@ -84,8 +84,8 @@ final class ProcessIds {
         return false;
     }
 
-    /** True if a process was 0, because this agent's pid namespace does not contain it. */
+    /** Returns true if a process was listed as 0, because the agent's pid namespace does not contain it. */
     boolean isOutsideOurNamespace() {
-        return outside;
+        return hasOutsideProcess;
     }
 }

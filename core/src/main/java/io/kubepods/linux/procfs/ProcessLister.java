@@ -33,7 +33,7 @@ final class ProcessLister {
     boolean listOwn(Cgroup cgroup, long now) {
         pids.clear();
         isTruncated = false;
-        return append(cgroup.directory(), now);
+        return appendProcesses(cgroup.directory(), now);
     }
 
     /** Like {@link #listOwn}. If the cgroup has no process, as with systemd in a container, lists those of its descendants. */
@@ -42,12 +42,12 @@ final class ProcessLister {
             return false;
         }
         if (pids.size() == 0 && !pids.isOutsideOurNamespace()) {
-            List<KernelDirectory> below = below(cgroup.directory());
-            int next = 1;
-            while (next < below.size() && pids.size() < MAX_SEARCHED) {
-                append(below.get(next++), now); // skips a cgroup that was deleted meanwhile
+            List<KernelDirectory> cgroups = withDescendants(cgroup.directory());
+            int next = 1; // index 0 is the cgroup itself
+            while (next < cgroups.size() && pids.size() < MAX_SEARCHED) {
+                appendProcesses(cgroups.get(next++), now); // skips a cgroup that was deleted meanwhile
             }
-            isTruncated = next < below.size() || below.size() == MAX_CGROUPS;
+            isTruncated = next < cgroups.size() || cgroups.size() == MAX_CGROUPS;
         }
         return true;
     }
@@ -67,21 +67,22 @@ final class ProcessLister {
     }
 
     /** The directory and its descendants, nearest first, at most {@link #MAX_CGROUPS}. */
-    private List<KernelDirectory> below(KernelDirectory top) {
+    private List<KernelDirectory> withDescendants(KernelDirectory top) {
         List<KernelDirectory> found = new ArrayList<>();
         found.add(top);
         for (int i = 0; i < found.size() && found.size() < MAX_CGROUPS; i++) {
-            KernelDirectory above = found.get(i);
-            directories.list(above, (_, names, from, to) -> {
+            KernelDirectory parent = found.get(i);
+            directories.list(parent, (_, names, from, to) -> {
                 if (found.size() < MAX_CGROUPS) {
-                    found.add(above.passing(new String(names, from, to - from, StandardCharsets.UTF_8)));
+                    found.add(parent.passing(new String(names, from, to - from, StandardCharsets.UTF_8)));
                 }
             });
         }
         return found;
     }
 
-    private boolean append(KernelDirectory directory, long now) {
+    /** Adds the processes in a directory's cgroup.procs to {@link #pids}. Returns false if it cannot be read. */
+    private boolean appendProcesses(KernelDirectory directory, long now) {
         KernelFile file = new KernelFile(directory, CGROUP_PROCS, KernelFile.Use.IN_PIECES);
         long offset = 0;
         int length;

@@ -15,7 +15,7 @@ final class ProcessMemory implements ValueReader.Values {
 
     private static final int SWAP = 2;
     private static final int THREADS = 3;
-    private static final long NEVER_KILLED = -1_000;
+    private static final long NEVER_KILLED_ADJ = -1_000;
 
     private final LabelledNumbers values =
             new LabelledNumbers("VmRSS: # kB", "VmPTE: # kB", "VmSwap: # kB", "Threads: #");
@@ -44,7 +44,8 @@ final class ProcessMemory implements ValueReader.Values {
 
     /**
      * The number by which the OOM killer chooses its victim: it kills the process with the highest badness (oom_badness of
-     * mm/oom_kill.c, Linux 6.18, the same since 5.9).
+     * mm/oom_kill.c, Linux 6.18, the same since 5.9). For example, a process uses 1,000 pages and has an oom_score_adj
+     * of 500, on a node with 2,000,000 pages. Its badness is 1,000 + 500 × 2,000 = 1,001,000.
      *
      * @param usedBytes memory, swap and page tables
      * @param oomScoreAdj -1000 to 1000
@@ -55,7 +56,7 @@ final class ProcessMemory implements ValueReader.Values {
         if (totalPages <= 0
                 || usedBytes == Value.ABSENT
                 || oomScoreAdj == Value.ABSENT
-                || oomScoreAdj == NEVER_KILLED) {
+                || oomScoreAdj == NEVER_KILLED_ADJ) {
             return Value.ABSENT;
         }
         return usedBytes / pageSize + oomScoreAdj * (totalPages / 1_000); // divides first, as the kernel does

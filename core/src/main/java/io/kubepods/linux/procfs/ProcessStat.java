@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 final class ProcessStat {
     static final KernelFile.Name FILE = new KernelFile.Name("stat");
 
-    /** The numbers of fields. All are in clock ticks. */
+    /** The number of the field utime. It and stime, the next field, are in clock ticks. */
     static final int USER_TIME = 14;
 
     static final int SYSTEM_TIME = 15;
@@ -28,21 +28,21 @@ final class ProcessStat {
 
     private ProcessStat() {}
 
-    /** Returns {@link Value#ABSENT} if the text lacks the field, or may end inside it. */
+    /** Returns the field with this number, from 1; {@link Value#ABSENT} if the text lacks it or may end inside it. */
     static long number(byte[] text, int length, int field) {
         int nameEnd = nameEnd(text, length);
         if (nameEnd < 0) {
             return Value.ABSENT;
         }
         int at = nameEnd + 2;
-        for (int each = FIRST_AFTER_NAME; each < field; each++) {
+        for (int skipped = FIRST_AFTER_NAME; skipped < field; skipped++) {
             at = InterfaceFile.endOfWord(text, at, length) + 1;
         }
         int end = InterfaceFile.endOfWord(text, at, length);
         return end < length ? Value.parse(text, at, end) : Value.ABSENT;
     }
 
-    /** Returns "" if the text has no name. */
+    /** Returns the name between the parentheses; "" if the text has none. */
     static String name(byte[] text, int length) {
         int start = InterfaceFile.endOfWord(text, 0, length) + 2;
         int end = nameEnd(text, length);

@@ -13,15 +13,17 @@ import java.nio.charset.StandardCharsets;
  * PPid:	4690
  * NSpid:	4711	1
  * </pre>
+ *
+ * @param innermostPid the last number of NSpid: the pid in the process's own namespace
+ * @param namespaces how many numbers NSpid has, one for each level of pid namespaces from that of /proc down
  */
 record ProcessStatus(String name, int parentPid, int innermostPid, int namespaces) {
-
     /** Stands for a number whose line is missing or malformed. */
     static final int UNKNOWN = -1;
 
     static final byte[] NAME = "Name:\t".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] PARENT = "PPid:\t".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] PIDS = "NSpid:\t".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] NAMESPACE_PIDS = "NSpid:\t".getBytes(StandardCharsets.US_ASCII);
     private static final int MAX_DIGITS = 9;
 
     static ProcessStatus parse(byte[] text, int length) {
@@ -35,7 +37,7 @@ record ProcessStatus(String name, int parentPid, int innermostPid, int namespace
                 name = new String(text, line + NAME.length, end - line - NAME.length, StandardCharsets.UTF_8);
             } else if (InterfaceFile.startsWith(text, line, end, PARENT)) {
                 parent = lastNumber(text, end);
-            } else if (InterfaceFile.startsWith(text, line, end, PIDS)) {
+            } else if (InterfaceFile.startsWith(text, line, end, NAMESPACE_PIDS)) {
                 innermost = lastNumber(text, end);
                 namespaces = 0;
                 for (int at = line; at < end; at++) {
@@ -43,7 +45,6 @@ record ProcessStatus(String name, int parentPid, int innermostPid, int namespace
                 }
             }
         }
-
         return new ProcessStatus(name, parent, innermost, namespaces);
     }
 

@@ -20,7 +20,7 @@ final class ProtocolCounters implements ValueReader.Values {
     private final byte[][] names;
     private final long[] values;
 
-    /** @param names in the kernel's order, in which they are found faster */
+    /** Takes the names of the wanted counters. They are found fastest if they are in the kernel's order. */
     ProtocolCounters(String protocol, String... names) {
         this.protocol = (protocol + ": ").getBytes(StandardCharsets.US_ASCII);
         this.names = Arrays.stream(names)
@@ -40,39 +40,39 @@ final class ProtocolCounters implements ValueReader.Values {
         Arrays.fill(values, Value.ABSENT);
     }
 
-    /** Returns false if the protocol's lines are missing or malformed. */
+    /** Reads both lines word by word. Returns false if they are missing or malformed, or lack a wanted counter. */
     @Override
     public boolean parse(byte[] text, int length) {
         clear();
-        int line = 0;
-        while (line < length && !InterfaceFile.startsWith(text, line, length, protocol)) {
-            line = InterfaceFile.endOfLine(text, line, length) + 1;
+        int namesStart = 0;
+        while (namesStart < length && !InterfaceFile.startsWith(text, namesStart, length, protocol)) {
+            namesStart = InterfaceFile.endOfLine(text, namesStart, length) + 1;
         }
-        int nameEnd = InterfaceFile.endOfLine(text, line, length);
-        int numbers = nameEnd + 1;
-        if (!InterfaceFile.startsWith(text, numbers, length, protocol)) {
+        int namesEnd = InterfaceFile.endOfLine(text, namesStart, length);
+        int numbersStart = namesEnd + 1;
+        if (!InterfaceFile.startsWith(text, numbersStart, length, protocol)) {
             return false;
         }
-        int end = InterfaceFile.endOfLine(text, numbers, length);
-        int name = line + protocol.length;
-        int number = numbers + protocol.length;
-        int found = 0;
-        while (found < names.length && name < nameEnd && number < end) {
-            int nameTo = InterfaceFile.endOfWord(text, name, nameEnd);
-            int numberTo = InterfaceFile.endOfWord(text, number, end);
-            int index = InterfaceFile.find(names, found, text, name, nameTo);
+        int numbersEnd = InterfaceFile.endOfLine(text, numbersStart, length);
+        int nameFrom = namesStart + protocol.length;
+        int numberFrom = numbersStart + protocol.length;
+        int foundCount = 0;
+        while (foundCount < names.length && nameFrom < namesEnd && numberFrom < numbersEnd) {
+            int nameTo = InterfaceFile.endOfWord(text, nameFrom, namesEnd);
+            int numberTo = InterfaceFile.endOfWord(text, numberFrom, numbersEnd);
+            int index = InterfaceFile.find(names, foundCount, text, nameFrom, nameTo);
             if (index >= 0) {
                 // A number at the end of the text may be incomplete.
-                values[index] = numberTo < length ? Value.parse(text, number, numberTo) : Value.ABSENT;
+                values[index] = numberTo < length ? Value.parse(text, numberFrom, numberTo) : Value.ABSENT;
                 if (values[index] < 0) {
                     clear();
                     return false;
                 }
-                found++;
+                foundCount++;
             }
-            name = nameTo + 1;
-            number = numberTo + 1;
+            nameFrom = nameTo + 1;
+            numberFrom = numberTo + 1;
         }
-        return found == names.length;
+        return foundCount == names.length;
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * exe and maps may block on the process's memory or files.
  */
 public final class RuntimeFinder {
-    /** A runtime starts its own threads before those of the program, and the kernel lists the oldest first. */
+    /** How many names are read. A runtime starts its own threads first, and the kernel lists the oldest first. */
     private static final int MAX_SEARCHED = 64;
 
     private static final int MAX_THREADS = 512;
@@ -31,60 +31,67 @@ public final class RuntimeFinder {
         this.procfs = procfs;
     }
 
-    /** Returns null if there is none, and {@code ifEmpty} if the cgroup itself has no process. */
+    /**
+     * Returns the first runtime that a process or thread is named after; null if there is none. Returns
+     * {@link AdaptiveRuntime#HIDDEN} if no name is visible, and {@code ifEmpty} if the cgroup itself has no process.
+     */
     public @Nullable AdaptiveRuntime find(Cgroup cgroup, @Nullable AdaptiveRuntime ifEmpty, long now) {
-        boolean isListed = false;
-        boolean isSeen = false;
-        for (KernelFile.Name list : List.of(PROCESSES, THREADS)) {
-            read(cgroup, list, now);
-            isListed |= ids.size() > 0 || ids.isOutsideOurNamespace();
+        boolean hasProcess = false;
+        boolean isAnyNameVisible = false;
+        for (KernelFile.Name idFile : List.of(PROCESSES, THREADS)) {
+            readIds(cgroup, idFile, now);
+            hasProcess |= ids.size() > 0 || ids.isOutsideOurNamespace();
             for (int i = 0; i < Math.min(ids.size(), MAX_SEARCHED); i++) {
-                String name = name(ids.get(i), now);
+                String name = readName(ids.get(i), now);
                 AdaptiveRuntime runtime = AdaptiveRuntime.of(name);
                 if (runtime != null) {
                     return runtime;
                 }
-                isSeen |= !name.isEmpty();
+                isAnyNameVisible |= !name.isEmpty();
             }
         }
-        return isSeen ? null : isListed ? AdaptiveRuntime.HIDDEN : ifEmpty;
+        if (isAnyNameVisible) {
+            return null;
+        }
+        return hasProcess ? AdaptiveRuntime.HIDDEN : ifEmpty;
     }
 
     /** Returns the processes that have this runtime's name. */
     public int[] processes(Cgroup cgroup, AdaptiveRuntime runtime, long now) {
-        read(cgroup, PROCESSES, now);
-        return first(MAX_SEARCHED)
-                .filter(id -> runtime.isProcess(name(id, now)))
+        readIds(cgroup, PROCESSES, now);
+        return firstIds(MAX_SEARCHED)
+                .filter(id -> runtime.isProcess(readName(id, now)))
                 .toArray();
     }
 
     /** Returns the ids of the oldest threads. */
     public int[] threads(Cgroup cgroup, long now) {
-        read(cgroup, THREADS, now);
-        return first(MAX_THREADS).toArray();
+        readIds(cgroup, THREADS, now);
+        return firstIds(MAX_THREADS).toArray();
     }
 
     /** Returns the names of the oldest threads. */
     public List<String> threadNames(Cgroup cgroup, long now) {
-        read(cgroup, THREADS, now);
-        return first(MAX_SEARCHED).mapToObj(id -> name(id, now)).toList();
+        readIds(cgroup, THREADS, now);
+        return firstIds(MAX_SEARCHED).mapToObj(id -> readName(id, now)).toList();
     }
 
-    private IntStream first(int most) {
-        return IntStream.range(0, Math.min(ids.size(), most)).map(ids::get);
+    private IntStream firstIds(int maxCount) {
+        return IntStream.range(0, Math.min(ids.size(), maxCount)).map(ids::get);
     }
 
-    private void read(Cgroup cgroup, KernelFile.Name list, long now) {
+    /** Parses the first piece of a file into {@link #ids}. Reads the rest too, because its end closes the file. */
+    private void readIds(Cgroup cgroup, KernelFile.Name idFile, long now) {
         ids.clear();
-        KernelFile file = new KernelFile(cgroup.directory(), list, KernelFile.Use.IN_PIECES);
+        KernelFile file = new KernelFile(cgroup.directory(), idFile, KernelFile.Use.IN_PIECES);
         int length;
-        for (long at = 0; (length = reader.readText(file, at, now)) > 0; at += length) { // its end closes it
+        for (long at = 0; (length = reader.readText(file, at, now)) > 0; at += length) {
             ids.parse(reader.text(), at == 0 ? length : 0);
         }
     }
 
-    /** /proc has a directory for each thread too, although it does not list them. */
-    private String name(int id, long now) {
+    /** Returns the name of a process or thread, or "". /proc has an unlisted directory for each thread too. */
+    private String readName(int id, long now) {
         KernelDirectory directory = new KernelDirectory(procfs.resolve(Integer.toString(id)));
         int length =
                 reader.readText(new KernelFile(directory, InitProcessReader.STATUS, KernelFile.Use.RARELY), 0, now);

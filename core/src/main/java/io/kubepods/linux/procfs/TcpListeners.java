@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * </pre>
  */
 final class TcpListeners {
-    /** One read returns a page, which has room for 22 lines of tcp6. */
+    /** With more listeners, the list may be incomplete: one read returns a page, which holds 22 lines of tcp6. */
     static final int MOST = 20;
 
     private static final Pattern LISTENER =
@@ -35,7 +35,7 @@ final class TcpListeners {
                 .toList();
     }
 
-    /** The kernel prints each 32 bits in the machine's byte order. */
+    /** Formats an address, such as 0100007F as 127.0.0.1. The kernel prints each 32 bits in the machine's order. */
     private static String host(String hex) {
         ByteBuffer bytes = ByteBuffer.allocate(hex.length() / 2).order(ByteOrder.nativeOrder());
         for (int i = 0; i < hex.length(); i += 8) {

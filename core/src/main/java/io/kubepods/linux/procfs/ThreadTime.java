@@ -11,9 +11,9 @@ public final class ThreadTime {
     private final KernelFile file;
     private final ExecLock execLock;
     private String name = "";
-    private long ticks = Value.ABSENT;
+    private long lastClockTicks = Value.ABSENT;
 
-    /** Any thread's id names its process too. */
+    /** Takes a thread's id. It serves as the PID in the path too, because any thread's id names its process. */
     public ThreadTime(Path procfs, int id) {
         KernelDirectory directory = new KernelDirectory(procfs.resolve(id + "/task/" + id));
         file = new KernelFile(directory, ProcessStat.FILE, KernelFile.Use.RARELY);
@@ -32,18 +32,18 @@ public final class ThreadTime {
         }
         int length = reader.readText(file, 0, now);
         byte[] text = reader.text();
-        long user = ProcessStat.number(text, length, ProcessStat.USER_TIME);
-        long system = ProcessStat.number(text, length, ProcessStat.SYSTEM_TIME);
-        if (!Value.isNumber(user) || !Value.isNumber(system)) {
+        long userTicks = ProcessStat.number(text, length, ProcessStat.USER_TIME);
+        long systemTicks = ProcessStat.number(text, length, ProcessStat.SYSTEM_TIME);
+        if (!Value.isNumber(userTicks) || !Value.isNumber(systemTicks)) {
             return Double.NaN;
         }
-        long total = user + system;
-        if (ticks == Value.ABSENT) {
+        long totalTicks = userTicks + systemTicks;
+        if (lastClockTicks == Value.ABSENT) {
             name = ProcessStat.name(text, length);
-            ticks = total;
+            lastClockTicks = totalTicks;
         }
-        long used = Math.max(0, total - ticks);
-        ticks = total;
-        return used / ProcessStat.TICKS_PER_SECOND;
+        long usedTicks = Math.max(0, totalTicks - lastClockTicks);
+        lastClockTicks = totalTicks;
+        return usedTicks / ProcessStat.TICKS_PER_SECOND;
     }
 }
