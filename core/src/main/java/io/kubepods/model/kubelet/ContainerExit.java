@@ -4,12 +4,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an instance of a container ended, according to the pod's status ({@code terminated}).
+ * How one run of a container terminated, according to the pod's status ({@code terminated}).
  *
  * @param code 128 plus the signal's number if a signal ended it. A program can also exit with such a code by itself.
  * @param reason from the container runtime: Completed, Error, OOMKilled, StartError, …; "" if there is none
  * @param finishedAt rounded down to a second; null if unknown
- * @param ruleAction of the container's restart rule for this code: Restart or {@link #RESTART_ALL}; null if none matches
+ * @param ruleAction the action of the restart rule for this code: Restart or {@link #RESTART_ALL}; null without a rule
  */
 public record ContainerExit(
         int code,
@@ -20,7 +20,7 @@ public record ContainerExit(
     public static final int SIGTERM = 128 + 15;
 
     public static final String RESTART_ALL = "RestartAllContainers";
-    /** The kubelet's reason for a container that it has removed to restart all. It makes the code up. */
+    /** The reason for a container that the kubelet has removed to restart all. Its exit code is made up. */
     public static final String RESET = "RestartingAllContainers";
 
     public ContainerExit(int code, String reason, @Nullable Instant finishedAt) {
@@ -37,7 +37,7 @@ public record ContainerExit(
         return reason.equals("StartError") || reason.equals("ContainerCannotRun");
     }
 
-    /** The runtime says so if any process of the container was OOM-killed, even long before the container ended. */
+    /** Returns true if the runtime reports an OOM kill. It does so for any process, even one killed long before. */
     public boolean isOomKilled() {
         return reason.equals("OOMKilled");
     }
@@ -47,7 +47,10 @@ public record ContainerExit(
         return reason.equals("ContainerStatusUnknown") || reason.equals("Unknown");
     }
 
-    /** After a boot, containerd and Docker give 255 to the containers that were running, with the time at which they notice. */
+    /**
+     * Returns true if a reboot may have terminated the container. After a boot, containerd and Docker give 255 to the
+     * containers that were running, with the time at which they notice.
+     */
     public boolean mayBeOfBoot() {
         return code == 255 || isLost();
     }

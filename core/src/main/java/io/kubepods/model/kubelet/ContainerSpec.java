@@ -8,7 +8,8 @@ import java.util.Set;
  * The part of a container's spec that the kubelet's formulas use.
  *
  * @param sidecar true for an init container with {@code restartPolicy: Always}
- * @param isMemoryLimitInEnv true if a variable in the pod, other than its own GOMEMLIMIT, may have this container's memory limit
+ * @param isMemoryLimitInEnv true if an environment variable in the pod may hold this container's memory limit. The
+ *     container's own GOMEMLIMIT does not count
  * @param memoryVolumes the names of the emptyDir volumes with medium Memory that it mounts
  */
 public record ContainerSpec(

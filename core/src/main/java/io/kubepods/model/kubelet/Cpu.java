@@ -1,11 +1,12 @@
 package io.kubepods.model.kubelet;
 
 /**
- * Computes cpu.max and cpu.weight from the CPU in a spec, as the kubelet, the container runtimes and systemd do. Results are whole
- * numbers, truncated unless stated otherwise.
+ * Computes cpu.max and cpu.weight from the CPU in a spec, as the kubelet, the container runtimes and systemd do.
+ * Results are whole numbers, truncated unless stated otherwise. For example, a limit of 200m gives a quota of 20,000 µs
+ * in the default period. A request of 200m gives 204 shares, and so a linear weight of 8.
  */
 public final class Cpu {
-    /** In microseconds; the kubelet's setting cpuCFSQuotaPeriod changes it. */
+    /** The default period of a quota, in microseconds. The kubelet's setting cpuCFSQuotaPeriod changes it. */
     public static final long DEFAULT_PERIOD = 100_000;
 
     /** The lowest quota that the kernel accepts, in microseconds. */
@@ -15,36 +16,32 @@ public final class Cpu {
     public static final long MAX_SHARES = 262_144;
 
     private static final long SHARES_PER_CPU = 1_024;
-    private static final long MILLI = 1_000;
+    private static final long MILLIS_PER_CORE = 1_000;
     private static final long MICROS_PER_SECOND = 1_000_000;
 
     /** systemd stores a quota as CPU time per second, in steps of 10 ms. */
-    private static final long SYSTEMD_STEP = 10_000;
+    private static final long SYSTEMD_STEP_MICROS = 10_000;
 
     private static final long MAX_WEIGHT = 10_000;
 
     private Cpu() {}
 
     /**
-     * MilliCPUToShares of pkg/kubelet/cm/helpers_linux.go (1.25 to 1.36).
-     *
-     * @param milliCpu thousandths of a core
-     * @return shares as in cgroup v1, which the CRI uses
+     * Converts thousandths of a core to the shares of cgroup v1, which the CRI uses (MilliCPUToShares of
+     * pkg/kubelet/cm/helpers_linux.go, 1.25 to 1.36).
      */
     public static long shares(long milliCpu) {
         return milliCpu <= 0
                 ? MIN_SHARES
-                : Math.clamp(saturated(milliCpu, SHARES_PER_CPU) / MILLI, MIN_SHARES, MAX_SHARES);
+                : Math.clamp(saturatedProduct(milliCpu, SHARES_PER_CPU) / MILLIS_PER_CORE, MIN_SHARES, MAX_SHARES);
     }
 
     /**
-     * MilliCPUToQuota, in the same file.
-     *
-     * @param period in microseconds
-     * @return microseconds of CPU time in each period; 0 for no limit
+     * Converts thousandths of a core to microseconds of CPU time in each period; 0 for no limit. The period is in
+     * microseconds too (MilliCPUToQuota of pkg/kubelet/cm/helpers_linux.go).
      */
     public static long quota(long milliCpu, long period) {
-        return milliCpu <= 0 ? 0 : Math.max(MIN_QUOTA, saturated(milliCpu, period) / MILLI);
+        return milliCpu <= 0 ? 0 : Math.max(MIN_QUOTA, saturatedProduct(milliCpu, period) / MILLIS_PER_CORE);
     }
 
     /**
@@ -56,9 +53,9 @@ public final class Cpu {
      * @param period in microseconds
      */
     public static long systemdQuota(long quota, long period) {
-        long perSecond = saturated(quota, MICROS_PER_SECOND) / period;
-        long steps = perSecond / SYSTEMD_STEP + (perSecond % SYSTEMD_STEP == 0 ? 0 : 1);
-        return saturated(steps * SYSTEMD_STEP, period) / MICROS_PER_SECOND;
+        long microsPerSecond = saturatedProduct(quota, MICROS_PER_SECOND) / period;
+        long steps = microsPerSecond / SYSTEMD_STEP_MICROS + (microsPerSecond % SYSTEMD_STEP_MICROS == 0 ? 0 : 1);
+        return saturatedProduct(steps * SYSTEMD_STEP_MICROS, period) / MICROS_PER_SECOND;
     }
 
     /** A formula that converts shares to cpu.weight. */
@@ -90,7 +87,7 @@ public final class Cpu {
     }
 
     /** The product, or the largest number if it is too large. */
-    private static long saturated(long a, long b) {
+    private static long saturatedProduct(long a, long b) {
         long high = Math.multiplyHigh(a, b);
         long low = a * b;
         return high == 0 && low >= 0 ? low : Long.MAX_VALUE;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * resources.workload.openshift.io/api: {"cpushares": 20, "cpulimit": 100}
  * </pre>
  *
- * @param values only these annotations
+ * @param values the pod's annotations of these kinds, by key
  */
 public record CrioAnnotations(Map<String, String> values) {
     public static final CrioAnnotations NONE = new CrioAnnotations(Map.of());
@@ -34,7 +34,7 @@ public record CrioAnnotations(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    /** @param all all annotations of the pod; null if it has none */
+    /** Picks the relevant ones from all annotations of a pod, which may be null. */
     public static CrioAnnotations of(@Nullable Map<String, String> all) {
         Map<String, String> values = new HashMap<>(all == null ? Map.of() : all);
         values.keySet().removeIf(key -> !isRelevant(key));
@@ -52,7 +52,10 @@ public record CrioAnnotations(Map<String, String> values) {
         return false;
     }
 
-    /** True if the container, and then its pod too, may have no CPU quota. Only containers with exclusive CPUs lose it. */
+    /**
+     * Returns true if an annotation disables the CPU quota of the container, and then of its pod. It takes effect only
+     * for a container with exclusive CPUs.
+     */
     public boolean mayBeWithoutQuota(String container) {
         String value = values.getOrDefault(QUOTA + "/" + container, values.getOrDefault(QUOTA, ""));
         return value.equals("disable") || value.equals("true");
@@ -60,22 +63,29 @@ public record CrioAnnotations(Map<String, String> values) {
 
     /** True if an annotation decides the content of this file of the container, for example cpu.weight. */
     public boolean decides(String container, String file) {
-        return isUnified(UNIFIED + "/" + container, file)
-                || isUnified(OLD_UNIFIED + "/" + container, file)
-                || isUnified(OLD_UNIFIED + "." + container, file)
-                || (file.equals("cpu.weight") && hasWorkload(""))
-                || (file.equals("cpu.max")
-                        && ("enable".equals(values.get(SHARED + container))
-                                || hasWorkload("cpulimit")
-                                || hasWorkload("cpuquota")));
+        boolean isSetDirectly = setsFile(UNIFIED + "/" + container, file)
+                || setsFile(OLD_UNIFIED + "/" + container, file)
+                || setsFile(OLD_UNIFIED + "." + container, file);
+        return isSetDirectly
+                || (file.equals("cpu.weight") && workloadMentions(""))
+                || (file.equals("cpu.max") && decidesQuota(container));
     }
 
-    private boolean isUnified(String key, String file) {
+    private boolean decidesQuota(String container) {
+        return "enable".equals(values.get(SHARED + container))
+                || workloadMentions("cpulimit")
+                || workloadMentions("cpuquota");
+    }
+
+    private boolean setsFile(String key, String file) {
         return (";" + values.getOrDefault(key, "")).contains(";" + file + "=");
     }
 
-    /** A workload applies to all containers of the pod: those without an annotation get its default. */
-    private boolean hasWorkload(String resource) {
+    /**
+     * Returns true if any OpenShift workload annotation contains this text; "" matches each. A workload applies to all
+     * containers of the pod: those without an annotation get its default.
+     */
+    private boolean workloadMentions(String resource) {
         return values.entrySet().stream()
                 .anyMatch(each ->
                         each.getKey().startsWith(WORKLOAD) && each.getValue().contains(resource));

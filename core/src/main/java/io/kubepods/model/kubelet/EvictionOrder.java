@@ -8,6 +8,7 @@ import java.util.List;
  * 1.36). The QoS class has no influence.
  */
 public final class EvictionOrder {
+    /** Sorts by: unknown usage first, usage above the request first, lower priority first, larger excess first. */
     private static final Comparator<Candidate> ORDER = Comparator.comparing((Candidate pod) -> pod.workingSet >= 0)
             .thenComparing(pod -> pod.workingSet <= pod.request)
             .thenComparingInt(pod -> pod.priority.value())
@@ -16,7 +17,7 @@ public final class EvictionOrder {
     private EvictionOrder() {}
 
     /**
-     * A pod.
+     * A pod that may be evicted.
      *
      * @param workingSet working set of the pod's cgroup in bytes; negative if unknown
      * @param request memory request of the pod in bytes; 0 if there is none

@@ -31,12 +31,12 @@ public record KubeletConfig(
         EvictionThreshold evictionHard,
         EvictionThreshold evictionSoft,
         boolean hugepageAwareEviction) {
-    /** The feature gate is new in Kubernetes 1.37, as beta and on. */
+    /** The first minor version of Kubernetes with the feature gate HugepageAwareEviction, as beta and on. */
     public static final int HUGEPAGE_AWARE_SINCE = 37;
 
     /**
-     * The kubelet evicts pods if less memory than this is available, in bytes; 0 for never. It waits for evictionSoftGracePeriod if only
-     * the soft threshold is reached.
+     * Returns the available bytes below which the kubelet evicts pods; 0 for never. That is the higher of both
+     * thresholds. The kubelet waits for evictionSoftGracePeriod if only the soft one is reached.
      */
     public long evictionThreshold(long capacity) {
         return Math.max(evictionHard.of(capacity), evictionSoft.of(capacity));

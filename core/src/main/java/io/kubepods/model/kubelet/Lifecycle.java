@@ -8,17 +8,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a pod that say why its containers end.
+ * The parts of a pod that say why its containers terminate. An <i>instance</i> is one run of a container.
  *
- * @param deletion null unless the pod is being deleted with a grace period
+ * @param deletion the deadline of the deletion; null unless the pod is being deleted with a grace period
  * @param graceSeconds {@code spec.terminationGracePeriodSeconds}
- * @param containers by name; empty if the spec is too large
+ * @param containers the containers by name; empty if the spec is too large
  * @param isRestartingAll true while a restart rule makes the kubelet remove all containers
- * @param wasEdited true if its spec has changed since its creation. Pods have a generation since Kubernetes 1.33
- * @param sandbox null if the status does not say
+ * @param wasEdited true if the spec has changed since the pod's creation. Pods have a generation since Kubernetes 1.33
+ * @param sandbox whether the pod's sandbox is ready; null if the status does not say
  * @param changedAt the last change of the pod's conditions, or else its start or creation
- * @param disruption null unless Kubernetes stops the pod for a reason of its own
- * @param unready empty if the pod is ready, has ended or is being deleted
+ * @param disruption why Kubernetes stops the pod for a reason of its own, such as an eviction; null if it does not
+ * @param unready what keeps the pod from being ready; empty if it is ready, has terminated or is being deleted
  */
 public record Lifecycle(
         boolean isDeleted,
@@ -38,9 +38,9 @@ public record Lifecycle(
             false, null, DEFAULT_GRACE_SECONDS, List.of(), Map.of(), false, false, null, null, null, List.of());
 
     /** A slow node needs this long to act on a failed probe or a changed spec. */
-    private static final int SLOW_SECONDS = 90;
+    private static final int SLOW_REACTION_SECONDS = 90;
 
-    private static final int USUAL_SECONDS = 10;
+    private static final int USUAL_REACTION_SECONDS = 10;
 
     public enum RestartPolicy {
         ALWAYS,
@@ -49,11 +49,13 @@ public record Lifecycle(
     }
 
     /**
-     * @param policy its own, or else the pod's
+     * The settings and the status that decide when one container is restarted.
+     *
+     * @param policy the container's own restart policy, or else the pod's
      * @param version a hash of the settings whose change makes the kubelet restart it. The state file has it
      * @param canRestartAll true if it has a rule with the action RestartAllContainers
      * @param hasExecProbe true if its liveness or readiness probe runs a command
-     * @param started of the running instance: false until its startup probe has succeeded; null if none runs
+     * @param started true once the running instance has passed its startup probe; null if no instance runs
      * @param hasFailedHook true if its last instance was stopped because the postStart hook failed
      * @param wasReset true if its last instance was removed to restart all containers
      */
@@ -77,7 +79,7 @@ public record Lifecycle(
         }
     }
 
-    /** @param deadline when the kubelet kills what still runs */
+    /** A deletion in progress. At the deadline, the kubelet kills the containers that still run. */
     public record Deletion(Instant deadline, long graceSeconds) {}
 
     /** The condition PodReadyToStartContainers. */
@@ -86,8 +88,9 @@ public record Lifecycle(
     /**
      * The times of a probe.
      *
-     * @param type liveness, startup or readiness. A lifecycle has only the first two, whose failure makes the kubelet kill the container
-     * @param withinSeconds a startup probe has succeeded or failed by this age of the container; null for a liveness probe
+     * @param type liveness, startup or readiness. {@link Lifecycle#probes} has only the first two, because their
+     *     failure makes the kubelet kill the container
+     * @param withinSeconds the container's age by which a startup probe has passed or failed; null for a liveness probe
      */
     public record Probe(
             String container,
@@ -101,45 +104,46 @@ public record Lifecycle(
             return type.equals("startup");
         }
 
-        /** As in "3 × 10 s after a delay of 5 s". */
+        /** Returns the time that the probe allows, as text: "3 × 10 s after a delay of 5 s". */
         public String allowance() {
             return failureThreshold + " × " + periodSeconds + " s"
                     + (initialDelaySeconds == 0 ? "" : " after a delay of " + initialDelaySeconds + " s");
         }
 
-        /** The least age at which it can have failed often enough. */
+        /** Returns the lowest age of the container at which the probe can have reached its failure threshold. */
         public Duration earliestFailure() {
-            return after(failureThreshold - 1L, periodSeconds);
+            return ageAfter(failureThreshold - 1L, periodSeconds);
         }
 
-        /** A container that never passes has failed often enough by this age. */
+        /** Returns the age by which a container that never passes the probe has reached the failure threshold. */
         public Duration latestFirstFailure() {
-            return after(failureThreshold + 1L, Math.max(periodSeconds, timeoutSeconds));
+            return ageAfter(failureThreshold + 1L, Math.max(periodSeconds, timeoutSeconds));
         }
 
-        /** Each number may be 2,147,483,647. The limit of 68 years keeps sums with a time valid. */
-        private Duration after(long attempts, long seconds) {
+        /** Returns the initial delay plus the attempts' time. The cap of 68 years keeps sums with a time valid. */
+        private Duration ageAfter(long attempts, long seconds) { // each number may be 2,147,483,647
             return Duration.ofSeconds(Math.min(Integer.MAX_VALUE, initialDelaySeconds + attempts * seconds));
         }
 
-        /** Both times of an age are rounded down, so it may be a second too low. */
+        /** Returns true if the probe can have failed by this age. Rounding can make an age a second too low. */
         private boolean canHaveFailed(Duration age) {
             return age.plusSeconds(1).compareTo(earliestFailure()) >= 0;
         }
 
-        private boolean isOver(@Nullable Duration age, long allowedSeconds) {
-            return age != null && withinSeconds != null && age.toSeconds() - allowedSeconds > withinSeconds;
+        /** Returns true for a startup probe that had passed or failed more than this margin before this age. */
+        private boolean isStartupOverAt(@Nullable Duration age, long marginSeconds) {
+            return age != null && withinSeconds != null && age.toSeconds() - marginSeconds > withinSeconds;
         }
     }
 
     /**
-     * From {@code status.reason} of a failed pod, or from the condition DisruptionTarget.
+     * Why Kubernetes stops a pod: from {@code status.reason} of a failed pod, or from the condition DisruptionTarget.
      *
      * @param reason Evicted, PreemptionByScheduler, EvictionByEvictionAPI, …
      * @param message "" for an eviction that the status only implies
-     * @param time before the containers are stopped; if the kubelet has decided it, afterwards
+     * @param time a time before the containers are stopped, or after that if the kubelet has decided the disruption
      * @param resource what was short, if the kubelet has evicted the pod: memory, ephemeral-storage, inodes, pids or unknown
-     * @param threshold the kubelet's, in bytes or as a count, like {@code available}
+     * @param threshold the kubelet's eviction threshold. It and {@code available} are in bytes, or a count
      */
     public record Disruption(
             String reason,
@@ -164,28 +168,28 @@ public record Lifecycle(
         return containers.getOrDefault(name, Container.UNKNOWN);
     }
 
-    /** The longest time from the kubelet's decision to stop a container to its end. */
+    /** The longest time from the kubelet's decision to stop a container to its termination. */
     public Duration timeToStop() {
-        return Duration.ofSeconds(graceSeconds + SLOW_SECONDS);
+        return Duration.ofSeconds(graceSeconds + SLOW_REACTION_SECONDS);
     }
 
     /**
-     * Returns the probes that can have ended an instance of a container, the likeliest first. The kubelet runs only the startup probe until
-     * that has succeeded, and then only the others (doProbe of pkg/kubelet/prober/worker.go, 1.30 to 1.37).
+     * Returns the probes that can have killed an instance, the likeliest first. The kubelet runs only the startup probe
+     * until that has succeeded, and then only the others (doProbe of pkg/kubelet/prober/worker.go, 1.30 to 1.37).
      *
-     * @param age at its end; null if unknown
-     * @param started the last value while it ran; null if unknown
+     * @param age the instance's age at its termination; null if unknown
+     * @param started the last value of {@link Container#started} while the instance ran; null if unknown
      */
     public List<Probe> suspects(String container, @Nullable Duration age, @Nullable Boolean started) {
-        List<Probe> all =
+        List<Probe> ownProbes =
                 probes.stream().filter(each -> each.container.equals(container)).toList();
+        long slowStopSeconds = timeToStop().toSeconds();
+        long usualStopSeconds = graceSeconds + USUAL_REACTION_SECONDS;
         boolean mayBeStarting = !Boolean.TRUE.equals(started)
-                && all.stream()
-                        .anyMatch(each -> each.isStartup()
-                                && !each.isOver(age, timeToStop().toSeconds()));
+                && ownProbes.stream().anyMatch(each -> each.isStartup() && !each.isStartupOverAt(age, slowStopSeconds));
         boolean isStarting = mayBeStarting && started != null;
-        boolean isStartupLikelier = all.stream().noneMatch(each -> each.isOver(age, graceSeconds + USUAL_SECONDS));
-        return all.stream()
+        boolean isStartupLikelier = ownProbes.stream().noneMatch(each -> each.isStartupOverAt(age, usualStopSeconds));
+        return ownProbes.stream()
                 .filter(each -> each.isStartup() ? mayBeStarting : !isStarting)
                 .filter(each -> age == null || each.canHaveFailed(age))
                 .sorted(Comparator.comparing(each -> each.isStartup() != isStartupLikelier))

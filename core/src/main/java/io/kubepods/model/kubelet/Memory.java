@@ -6,7 +6,7 @@ public final class Memory {
     public static final double DEFAULT_THROTTLING_FACTOR = 0.9;
 
     /** arm64 has pages of up to 64 KiB. */
-    private static final long LARGEST_PAGE = 65_536;
+    private static final long LARGEST_PAGE_BYTES = 65_536;
 
     /** A computed threshold above one tenth of the memory probably includes reservations. */
     private static final int MAX_THRESHOLD_DIVISOR = 10;
@@ -19,8 +19,9 @@ public final class Memory {
     }
 
     /**
-     * memory.high of a container with MemoryQoS (generateLinuxContainerResources of
-     * pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, 1.27 to 1.36).
+     * Returns memory.high of a container with MemoryQoS (generateLinuxContainerResources of
+     * pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, 1.27 to 1.36). For example, a request of 100 MiB, a limit
+     * of 200 MiB and a factor of 0.9 give 190 MiB.
      *
      * @param request 0 for none
      * @param limit 0 for none
@@ -37,11 +38,9 @@ public final class Memory {
     }
 
     /**
-     * memory.swap.max of a container with LimitedSwap, before the kernel rounds it to pages (calcSwapForBurstablePods of the same package).
-     *
-     * @param request the container's memory request
-     * @param memory the machine's memory
-     * @param swap the machine's swap space
+     * Returns memory.swap.max of a container with LimitedSwap, before the kernel rounds it to pages. The container gets
+     * the share of the machine's swap space that its request has of the machine's memory (calcSwapForBurstablePods of
+     * pkg/kubelet/kuberuntime).
      */
     public static long limitedSwap(long request, long memory, long swap) {
         return memory <= 0 || request > memory ? 0 : (long) ((double) request / memory * swap);
@@ -54,9 +53,10 @@ public final class Memory {
     public static boolean maySwap(PodSpec pod, ContainerSpec container) {
         ResourceAmounts requests = container.resources().requests();
         ResourceAmounts limits = container.resources().limits();
+        ResourceAmounts memoryLimit = limits.only(/* cpu= */ false, /* memory= */ true);
         return QosClass.of(pod) == QosClass.BURSTABLE
                 && (requests.hasMemory() || limits.hasMemory())
-                && !requests.only(false, true).sameAs(limits.only(false, true));
+                && !requests.only(/* cpu= */ false, /* memory= */ true).sameAs(memoryLimit);
     }
 
     /**
@@ -72,7 +72,7 @@ public final class Memory {
     }
 
     /**
-     * The kubelet evicts pods if less memory than this is available. If its configuration is unknown, the threshold is computed as
+     * Returns the available memory below which the kubelet evicts pods. If its configuration is unknown, this is
      * memory.max of kubepods minus allocatable memory and huge pages (node_container_manager_linux.go).
      *
      * <p>If node allocatable is not enforced, memory.max of kubepods is the machine's memory, and that difference includes what is
@@ -92,7 +92,7 @@ public final class Memory {
             return Quantities.ABSENT;
         }
         long threshold = Math.max(0, kubepodsLimit - allocatable - node.hugePages());
-        boolean mayBeUnenforced = total > 0 && kubepodsLimit >= wholePages(total, LARGEST_PAGE);
+        boolean mayBeUnenforced = total > 0 && kubepodsLimit >= wholePages(total, LARGEST_PAGE_BYTES);
         boolean mayIncludeReserved = threshold > total / MAX_THRESHOLD_DIVISOR
                 || node.allocatable().cpuMillis() < node.capacity().cpuMillis();
         return mayBeUnenforced && mayIncludeReserved ? Quantities.ABSENT : threshold;
@@ -102,8 +102,8 @@ public final class Memory {
      * The memory that the kubelet reserves for everything outside of pods: systemReserved and kubeReserved. If its configuration is unknown,
      * this is the part of the machine's memory that memory.max of kubepods withholds from pods.
      *
-     * @param total as for {@link #evictionThreshold}
-     * @param kubepodsLimit as for {@link #evictionThreshold}
+     * @param total the machine's memory; 0 or negative if unknown
+     * @param kubepodsLimit memory.max of kubepods; {@link Long#MAX_VALUE} for none, negative if unknown
      * @param threshold the result of {@link #evictionThreshold}
      * @return bytes; -1 if unknown
      */
@@ -115,8 +115,11 @@ public final class Memory {
         if (total <= 0 || kubepodsLimit < 0) {
             return Quantities.ABSENT;
         }
-        boolean isEnforced = kubepodsLimit < wholePages(total, LARGEST_PAGE);
-        return isEnforced ? total - kubepodsLimit : threshold < 0 ? Quantities.ABSENT : 0;
+        boolean isEnforced = kubepodsLimit < wholePages(total, LARGEST_PAGE_BYTES);
+        if (isEnforced) {
+            return total - kubepodsLimit;
+        }
+        return threshold < 0 ? Quantities.ABSENT : 0;
     }
 
     /**
@@ -126,7 +129,7 @@ public final class Memory {
      *
      * @param threshold the result of {@link #evictionThreshold}
      * @param available memory.available; negative if unknown
-     * @param kubepodsLimit as for {@link #evictionThreshold}
+     * @param kubepodsLimit memory.max of kubepods; {@link Long#MAX_VALUE} for none, negative if unknown
      * @param kubepodsWorkingSet negative if unknown
      * @return bytes; 0 if eviction is due, -1 if unknown or if the kubelet never evicts
      */
@@ -135,14 +138,15 @@ public final class Memory {
         if (threshold <= 0 || available < 0) {
             return Quantities.ABSENT;
         }
-        long left = available - threshold;
+        long leftBytes = available - threshold;
         KubeletConfig config = node.config();
-        long hard = config == null
-                ? threshold
-                : config.enforcePods() ? config.evictionHard().of(kubepodsLimit) : 0;
-        if (hard > 0 && kubepodsLimit >= 0 && kubepodsWorkingSet >= 0) {
-            left = Math.min(left, kubepodsLimit - kubepodsWorkingSet - hard);
+        long hardThreshold = threshold;
+        if (config != null) {
+            hardThreshold = config.enforcePods() ? config.evictionHard().of(kubepodsLimit) : 0;
         }
-        return Math.max(0, left);
+        if (hardThreshold > 0 && kubepodsLimit >= 0 && kubepodsWorkingSet >= 0) {
+            leftBytes = Math.min(leftBytes, kubepodsLimit - kubepodsWorkingSet - hardThreshold);
+        }
+        return Math.max(0, leftBytes);
     }
 }

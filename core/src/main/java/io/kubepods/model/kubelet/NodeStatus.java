@@ -22,7 +22,7 @@ public record NodeStatus(
     public static final NodeStatus UNKNOWN =
             new NodeStatus(Quantities.NONE, Quantities.NONE, 0, 0, null, Machine.UNKNOWN);
 
-    /** Each id is "" if unknown. */
+    /** The machineID, systemUUID and bootID of the node. Each is "" if unknown. */
     public record Machine(String id, String systemUuid, String bootId) {
         public static final Machine UNKNOWN = new Machine("", "", "");
     }

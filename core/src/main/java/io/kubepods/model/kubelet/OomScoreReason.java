@@ -4,11 +4,15 @@ package io.kubepods.model.kubelet;
 public sealed interface OomScoreReason {
     int value();
 
+    /** The pod is node-critical, so it gets the value of a Guaranteed pod. */
     record NodeCritical(int value) implements OomScoreReason {}
 
+    /** The pod is Guaranteed or BestEffort, which have fixed values. */
     record ByClass(int value, QosClass qos) implements OomScoreReason {}
 
     /**
+     * The pod is Burstable, so the value follows from the request's share of the machine's memory.
+     *
      * @param unbounded the formula's result, before {@code bound} applies
      * @param hasShareOfPod true if {@code requestBytes} includes a share of the pod's own request
      */
@@ -22,6 +26,7 @@ public sealed interface OomScoreReason {
             boolean isResized)
             implements OomScoreReason {}
 
+    /** What changed the formula's result: nothing, the main containers' value (for a sidecar), or the range 3-999. */
     enum Bound {
         NONE,
         MAIN_CONTAINERS,

@@ -1,6 +1,6 @@
 package io.kubepods.model.kubelet;
 
-/** Who hears about a pod: its workload. Batch pods that no workload controls, such as builds, have one owner for each namespace. */
+/** The workload under which a pod is reported. Batch pods without one, such as builds, share one per namespace. */
 public record Owner(String namespace, String kind, String name) {
     /** The name that stands for any batch pod of a namespace. */
     public static final String ANY_BATCH_POD = "*";
@@ -20,7 +20,7 @@ public record Owner(String namespace, String kind, String name) {
         return new Workload(kind, name);
     }
 
-    /** "shop/web" */
+    /** Returns the namespace and the name, such as "shop/web". */
     public String path() {
         return namespace + "/" + name;
     }

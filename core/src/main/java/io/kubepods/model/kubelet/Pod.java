@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pod of the Kubernetes API, with only the parts that the agent uses.
+ * A pod of the Kubernetes API, with only the parts that the agent uses. An <i>instance</i> is one run of a container.
  *
  * @param uid the uid in the name of its cgroup: {@code metadata.uid}, or for a static pod the hash in the annotation
  *     {@code kubernetes.io/config.mirror} of its mirror pod
- * @param containers all containers by id without the runtime's prefix, including init and ephemeral ones, running or ended
+ * @param containers the running and terminated instances, by id without the runtime's prefix; also init and ephemeral
  * @param accepted the ids of the problems in the annotation {@link #ACCEPT}
  * @param thresholds the annotations {@link #DELAY_THRESHOLD} and {@link #MEMORY_THRESHOLD}, by their key
  * @param isBatch true if its restart policy is Never or OnFailure, as for Jobs, backups and builds
- * @param hasClients true if one of its containers has a port or a readiness probe. Batch work needs both
+ * @param hasClients true if one of its containers has a port or a readiness probe; in a batch pod, both
  */
 public record Pod(
         String uid,
@@ -53,9 +53,13 @@ public record Pod(
         containers = Map.copyOf(containers);
     }
 
-    /** Returns a copy for a pod that the API no longer has: it is terminating. */
+    /**
+     * Returns a copy that is marked as deleted and terminating, for a pod that the API no longer has. Returns this pod
+     * if it has that mark already, or if its spec is unknown.
+     */
     public Pod ending() {
-        return lifecycle.isDeleted() || !(info.spec().isKnown() || info.spec().isTooLarge())
+        boolean hasSpec = info.spec().isKnown() || info.spec().isTooLarge();
+        return lifecycle.isDeleted() || !hasSpec
                 ? this
                 : new Pod(
                         uid,
@@ -78,8 +82,10 @@ public record Pod(
     @Nullable
     public String nameOf(String containerId) {
         Container container = containers.get(containerId);
-        String only = info.onlyContainer();
-        return container != null ? container.name() : only.isEmpty() ? null : only;
+        if (container != null) {
+            return container.name();
+        }
+        return info.onlyContainer().isEmpty() ? null : info.onlyContainer();
     }
 
     /** How often a container was restarted; 0 if unknown. */
@@ -146,7 +152,7 @@ public record Pod(
                 .max(Comparator.naturalOrder());
     }
 
-    /** True if a container has just ended with a code for which the kubelet restarts all. */
+    /** Returns true if a current instance has exited with a code for which the kubelet restarts all containers. */
     public boolean restartsAll() {
         for (Container container : containers.values()) {
             ContainerExit exit = container.exit();
@@ -157,7 +163,7 @@ public record Pod(
         return false;
     }
 
-    /** The best guess for when a pod that has ended did so. The status of an evicted pod often has no exit. */
+    /** Estimates when the pod terminated: at its last exit or change of status. An evicted pod often shows no exit. */
     public Optional<Instant> endedAt() {
         return Stream.concat(lastExit().stream(), Stream.ofNullable(lifecycle.changedAt()))
                 .max(Comparator.naturalOrder());
@@ -186,7 +192,7 @@ public record Pod(
      * @param spec requests and limits of each container; {@link PodSpec#NONE} if unknown
      * @param hasEnded true if no container of the pod will run again: {@code status.phase} is Succeeded or Failed
      * @param workload what the pod is a replica of; {@link Workload#NONE} if nothing controls it
-     * @param labels those that are exported, by their key
+     * @param labels the pod's labels that are exported, by their key
      */
     @SuppressWarnings("AvoidCommonTypeNames") // always written as Pod.Info
     public record Info(
@@ -223,15 +229,15 @@ public record Pod(
             String apiUid, boolean ofNode, @Nullable Instant createdAt) {}
 
     /**
-     * A container of the pod.
+     * One instance of a container, as the pod's status shows it.
      *
      * @param current true for the current instance, false for a previous one
      * @param image as the runtime resolved it; "" if unknown, for example for previous instances
      * @param imageId the image with its digest; "" if unknown
      * @param runtime the prefix of its id: containerd, cri-o, docker; "" if it has none
      * @param startedAt null if unknown
-     * @param restarts of this name in the pod; 0 if unknown
-     * @param exit null if this instance has not ended
+     * @param restarts how often the container with this name was restarted; 0 if unknown
+     * @param exit how this instance terminated; null if it has not
      */
     public record Container(
             String name,

@@ -7,10 +7,13 @@ public enum PodMemoryLimit {
     UNKNOWN;
 
     public static PodMemoryLimit of(PodSpec spec) {
-        return spec.podLevel().limits().hasMemory() ? POD_LEVEL : spec.isKnown() ? SUM_OF_CONTAINERS : UNKNOWN;
+        if (spec.podLevel().limits().hasMemory()) {
+            return POD_LEVEL;
+        }
+        return spec.isKnown() ? SUM_OF_CONTAINERS : UNKNOWN;
     }
 
-    /** These words are in core because the state file stores them, as an incident's {@code limitSource}. */
+    /** Returns the setting's name for users. It is in core because the state file stores it as {@code limitSource}. */
     public String setting() {
         return switch (this) {
             case POD_LEVEL -> "spec.resources.limits.memory";

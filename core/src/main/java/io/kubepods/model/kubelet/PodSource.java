@@ -25,7 +25,7 @@ public interface PodSource {
         }
     };
 
-    /** @param uid as in the cgroup's name, with dashes */
+    /** Returns the pod with this uid, written with dashes as in the cgroup's name; null if it is unknown. */
     @Nullable
     Pod find(String uid);
 
@@ -53,8 +53,8 @@ public interface PodSource {
     }
 
     /**
-     * Returns an earlier version of a pod with ends that later ones hide: the last before its deletion began, or before the kubelet removed all
-     * containers for a restart. Null if there is none.
+     * Returns an earlier version of a pod, whose status shows terminations that later versions hide; null if there is
+     * none. It is the last one before the deletion began, or before the kubelet removed all containers for a restart.
      */
     default @Nullable Pod earlier(Pod pod) {
         return null;

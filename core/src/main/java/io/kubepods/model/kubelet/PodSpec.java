@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Requests are those that the node has granted. They equal the spec except during a resize.
  *
  * @param initContainers in the order of the spec, including sidecars
- * @param containers without ephemeral ones, which have no resources
+ * @param containers the main containers, without ephemeral ones, which have no resources
  * @param resources {@code spec.resources} of the whole pod; null if missing, which differs from empty
  * @param overhead {@code spec.overhead}: resources of the sandbox
  * @param terminating true if the pod is being deleted or has ended
  * @param saidQos {@code status.qosClass}, which never changes; null if unknown
- * @param annotations those that replace parts of the spec
+ * @param annotations CRI-O's annotations that replace parts of the spec
  * @param refused messages about what is ignored: a quantity that the API server would reject, or a spec that is too large
  */
 public record PodSpec(
@@ -61,12 +61,12 @@ public record PodSpec(
         return !containers.isEmpty() && refused.isEmpty();
     }
 
-    /** True if the pod has requests and limits that were not read. Unlike for a pod without a name, that will not change soon. */
+    /** Returns true if the spec was too large to keep. Unlike a missing pod name, that will not change soon. */
     public boolean isTooLarge() {
         return containers.isEmpty() && !refused.isEmpty();
     }
 
-    /** The spec of a container. An ephemeral container has no resources. */
+    /** Returns the spec of a container. An unknown name, such as an ephemeral container's, gets no resources. */
     public ContainerSpec container(String name) {
         for (List<ContainerSpec> group : List.of(initContainers, containers)) {
             for (ContainerSpec container : group) {
@@ -90,10 +90,10 @@ public record PodSpec(
     }
 
     /**
-     * True if the spec limits the memory of this container, and not only that of the whole pod. The kubelet gives the pod's limit to each
+     * Returns true unless the container only inherits the pod-level memory limit. The kubelet gives that limit to each
      * container without one (getMemoryLimit of kuberuntime_container_linux.go, 1.34 to 1.36).
      *
-     * @param name if the spec has no such container, all containers are meant
+     * @param name the container. If the spec has none with this name, a limit of any container counts
      */
     public boolean hasOwnMemoryLimit(String name) {
         if (!podLevel().limits().hasMemory()) {
@@ -113,12 +113,12 @@ public record PodSpec(
                 .toList();
     }
 
-    /** Init containers first. */
+    /** Returns the init containers, and then the main containers. */
     public Stream<ContainerSpec> allContainers() {
         return Stream.concat(initContainers.stream(), containers.stream());
     }
 
-    /** False for init containers, sidecars and unknown names. */
+    /** Returns true for a main container; false for init containers, sidecars and unknown names. */
     public boolean isMain(String container) {
         return containers.stream().anyMatch(each -> each.name().equals(container));
     }

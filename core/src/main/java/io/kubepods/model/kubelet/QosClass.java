@@ -20,8 +20,8 @@ public enum QosClass {
 
     /** The class in the pod's status, or if there is none, the class computed from the spec (GetPodQOS, in the same file). */
     public static QosClass of(PodSpec pod) {
-        QosClass said = pod.saidQos();
-        return said == null ? computed(pod) : said;
+        QosClass inStatus = pod.saidQos();
+        return inStatus == null ? computed(pod) : inStatus;
     }
 
     /**

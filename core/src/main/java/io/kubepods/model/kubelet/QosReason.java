@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Why a spec gives its QoS class.
  *
  * @param isPodLevel true if {@code spec.resources} decides, and not the containers
- * @param gap the first thing that keeps a Burstable pod from being Guaranteed; null for the other classes
+ * @param findGap the first thing that keeps a Burstable pod from being Guaranteed; null for the other classes
  */
 public record QosReason(
         QosClass qos, boolean isPodLevel, @Nullable Gap gap) {
@@ -18,30 +18,31 @@ public record QosReason(
         MEMORY_REQUEST_DIFFERS
     }
 
-    /** @param container "" for {@code spec.resources} */
+    /** A missing limit, or a request that differs from it. The container is "" for {@code spec.resources}. */
     public record Gap(Kind kind, String container, Resources resources) {}
 
     public static QosReason of(PodSpec pod) {
         QosClass qos = QosClass.computed(pod);
         boolean isPodLevel = pod.resources() != null;
         Optional<Gap> gap = isPodLevel
-                ? gap("", pod.podLevel())
+                ? findGap("", pod.podLevel())
                 : pod.allContainers()
-                        .flatMap(each -> gap(each.name(), each.resources()).stream())
+                        .flatMap(each -> findGap(each.name(), each.resources()).stream())
                         .findFirst();
         return new QosReason(qos, isPodLevel, qos == QosClass.BURSTABLE ? gap.orElseThrow() : null);
     }
 
-    private static Optional<Gap> gap(String container, Resources resources) {
-        return Optional.ofNullable(kind(resources.requests(), resources.limits()))
+    private static Optional<Gap> findGap(String container, Resources resources) {
+        return Optional.ofNullable(kindOfGap(resources.requests(), resources.limits()))
                 .map(kind -> new Gap(kind, container, resources));
     }
 
-    private static @Nullable Kind kind(ResourceAmounts requests, ResourceAmounts limits) {
+    private static @Nullable Kind kindOfGap(ResourceAmounts requests, ResourceAmounts limits) {
         if (!limits.hasCpu() || !limits.hasMemory()) {
             return limits.hasCpu() ? Kind.NO_MEMORY_LIMIT : Kind.NO_CPU_LIMIT;
         }
-        if (!requests.only(true, false).sameAs(limits.only(true, false))) {
+        ResourceAmounts cpuLimit = limits.only(/* cpu= */ true, /* memory= */ false);
+        if (!requests.only(/* cpu= */ true, /* memory= */ false).sameAs(cpuLimit)) {
             return Kind.CPU_REQUEST_DIFFERS;
         }
         return requests.sameAs(limits) ? null : Kind.MEMORY_REQUEST_DIFFERS;

@@ -6,7 +6,7 @@ public enum Resize {
     NONE,
     /** Condition PodResizePending: the node lacks free capacity now. The old values are enforced, not the spec. */
     PENDING,
-    /** The same condition with the reason Infeasible: the kubelet will not try again. */
+    /** Condition PodResizePending with the reason Infeasible: the kubelet will not try again. */
     INFEASIBLE,
     /** Condition PodResizeInProgress: only some of the files are written. */
     IN_PROGRESS,

@@ -14,9 +14,9 @@ public record ResourceAmounts(
     public static final ResourceAmounts NONE = new ResourceAmounts(null, null);
 
     private static final int MILLI_DIGITS = 3;
-    private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final BigDecimal MAX_LONG = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    /** Rounds up, as the kubelet does. */
+    /** Returns the amounts in whole millicores and bytes. Rounds up, as the kubelet does. */
     public Quantities rounded() {
         return new Quantities(
                 cpuCores == null ? Quantities.ABSENT : rounded(cpuCores.movePointRight(MILLI_DIGITS)),
@@ -24,7 +24,7 @@ public record ResourceAmounts(
     }
 
     private static long rounded(BigDecimal amount) {
-        return amount.setScale(0, RoundingMode.CEILING).min(MOST).longValueExact();
+        return amount.setScale(0, RoundingMode.CEILING).min(MAX_LONG).longValueExact();
     }
 
     /** The sum of both. An amount that only one of them has is kept. */
@@ -32,7 +32,7 @@ public record ResourceAmounts(
         return combined(other, BigDecimal::add);
     }
 
-    /** Subtracts the other's amounts. Keeps an amount that only this has. */
+    /** Subtracts the other's amounts from those that exist here, but not below 0. Keeps one that the other lacks. */
     public ResourceAmounts minus(ResourceAmounts other) {
         return combined(
                 other.only(cpuCores != null, memoryBytes != null),
@@ -53,6 +53,7 @@ public record ResourceAmounts(
         return plus(other.only(hasCpu(), hasMemory()));
     }
 
+    /** Returns a copy with only the chosen resources. */
     public ResourceAmounts only(boolean cpu, boolean memory) {
         return new ResourceAmounts(cpu ? cpuCores : null, memory ? memoryBytes : null);
     }
@@ -80,14 +81,17 @@ public record ResourceAmounts(
         return memoryBytes != null && memoryBytes.signum() > 0;
     }
 
-    /** Applies {@code how} to the amounts that both have. An amount that only one of them has is kept. */
-    private ResourceAmounts combined(ResourceAmounts other, BinaryOperator<BigDecimal> how) {
+    /** Applies {@code operator} to the amounts that both have. An amount that only one of them has is kept. */
+    private ResourceAmounts combined(ResourceAmounts other, BinaryOperator<BigDecimal> operator) {
         return new ResourceAmounts(
-                combined(cpuCores, other.cpuCores, how), combined(memoryBytes, other.memoryBytes, how));
+                combined(cpuCores, other.cpuCores, operator), combined(memoryBytes, other.memoryBytes, operator));
     }
 
     private static @Nullable BigDecimal combined(
-            @Nullable BigDecimal a, @Nullable BigDecimal b, BinaryOperator<BigDecimal> how) {
-        return a == null ? b : b == null ? a : how.apply(a, b);
+            @Nullable BigDecimal a, @Nullable BigDecimal b, BinaryOperator<BigDecimal> operator) {
+        if (a == null) {
+            return b;
+        }
+        return b == null ? a : operator.apply(a, b);
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What an OOM alert needs of a pod that is deleted while the agent is down: its owner, and its memory settings. The state file stores these
  * records, so a new component must be nullable.
  *
- * @param memory of {@code spec.resources}; null if the pod has none
+ * @param memory the memory settings in {@code spec.resources}; null if the pod has none
  */
 public record SavedPod(
         Workload workload,
@@ -30,7 +30,7 @@ public record SavedPod(
         }
     }
 
-    /** Both are in bytes, or {@link Quantities#ABSENT}. */
+    /** A memory request and limit. Each is in bytes, or {@link Quantities#ABSENT}. */
     public record Memory(long request, long limit) {
         static Memory of(Resources resources) {
             return new Memory(
@@ -59,7 +59,7 @@ public record SavedPod(
                 spec.resources() == null ? null : Memory.of(spec.resources()));
     }
 
-    /** Returns a deleted pod without a status. */
+    /** Rebuilds the pod. It is marked as deleted and terminated, and has no container statuses. */
     public Pod toPod(String uid, String namespace, String name) {
         PodSpec spec = PodSpec.builder()
                 .containers(

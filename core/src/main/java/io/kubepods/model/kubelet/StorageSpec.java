@@ -7,11 +7,11 @@ import java.util.Map;
 /**
  * What a pod's spec says about disk space. Amounts are in bytes, and 0 means none.
  *
- * @param request of ephemeral-storage for the whole pod
- * @param limit of ephemeral-storage for the whole pod. It is the sum of the limits that are set, even if other containers have none.
- * @param containerLimits by name, without init containers
- * @param sidecarLimits by name
- * @param volumes those that the pod can fill
+ * @param request the whole pod's request of ephemeral-storage
+ * @param limit the whole pod's limit of ephemeral-storage: the sum of the limits, even if some containers have none
+ * @param containerLimits each container's limit by its name, without init containers
+ * @param sidecarLimits each sidecar's limit by its name
+ * @param volumes the volumes that the pod can fill
  */
 public record StorageSpec(
         long request,
@@ -21,7 +21,7 @@ public record StorageSpec(
         List<Volume> volumes) {
     public static final StorageSpec NONE = new StorageSpec(0, 0, Map.of(), Map.of(), List.of());
 
-    /** The first kubelet that evicts a pod for a sidecar's own limit (kubernetes/kubernetes#138462). */
+    /** The first minor version that evicts a pod for a sidecar's own limit (kubernetes/kubernetes#138462). */
     private static final int SIDECAR_LIMITS_SINCE = 37;
 
     public enum Medium {

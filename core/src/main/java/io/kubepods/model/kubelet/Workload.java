@@ -6,10 +6,10 @@ package io.kubepods.model.kubelet;
  * @param kind as in the API, such as Deployment; StaticPod for a file on the node
  */
 public record Workload(String kind, String name) {
-    /** Of a pod that nothing controls. */
+    /** The workload of a pod that nothing controls. */
     public static final Workload NONE = new Workload("", "");
 
-    /** True for KubeVirt. A guest takes its memory from the node page by page, and keeps it. So that memory is meant to fill. */
+    /** Returns true for a KubeVirt VM. Its guest takes memory page by page and keeps it, so full memory is normal. */
     public boolean runsGuest() {
         return kind.equals("VirtualMachineInstance");
     }
