@@ -17,7 +17,7 @@ public final class CacheOptions {
 
     private CacheOptions() {}
 
-    /** @param isMemcached other programs have an option -m too */
+    /** Returns the bytes in the last --maxmemory, or in memcached's last -m. Other programs have an option -m too. */
     public static Map<Option, Double> of(List<String> words, boolean isMemcached) {
         Matcher option = (isMemcached ? MEMCACHED : REDIS)
                 .matcher(String.join(" ", words).toLowerCase(Locale.ROOT));

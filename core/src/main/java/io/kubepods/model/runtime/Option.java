@@ -13,7 +13,7 @@ public enum Option {
     OTHER_RAM("-XX:MaxRAM"),
     /** Stands for any option that can shrink the address space that the JVM reserves for classes. */
     CLASS_SPACE("-XX:CompressedClassSpaceSize"),
-    /** Present if this variable sets any of these options. Java 8 ignores it. */
+    /** Present if the variable JDK_JAVA_OPTIONS sets any option of this enum. Java 8 ignores that variable. */
     SINCE_JAVA_9("JDK_JAVA_OPTIONS"),
     /** Stands for any option that chooses a garbage collector. */
     COLLECTOR("-XX:+UseG1GC"),
@@ -35,7 +35,7 @@ public enum Option {
         this.text = text;
     }
 
-    /** As users write it. */
+    /** Returns the option's name as users write it. */
     public String text() {
         return text;
     }

@@ -43,7 +43,7 @@ public final class OptionParser {
 
     private OptionParser() {}
 
-    /** Returns null unless the first word is the program java or node. */
+    /** Returns the options in a command line; null unless its first word is the program java or node. */
     public static @Nullable Map<Option, Double> ofCommandLine(List<String> words) {
         return words.isEmpty() || !isRuntime(words.getFirst()) ? null : ofArguments(words.subList(1, words.size()));
     }
@@ -52,7 +52,7 @@ public final class OptionParser {
         return Set.of("java", "node", "nodejs").contains(program.substring(program.lastIndexOf('/') + 1));
     }
 
-    /** Stops at the main class, jar or script. What follows belongs to the program, even if it looks like -Xmx. */
+    /** Returns the options before the main class, jar or script. A later -Xmx belongs to the program. */
     public static Map<Option, Double> ofArguments(List<String> words) {
         List<String> options = new ArrayList<>();
         int at = 0;
@@ -61,7 +61,8 @@ public final class OptionParser {
             options.add(word);
             // A value sets no option, even if it is in a file: -cp @file.
             // But the last word may stand for text that was cut.
-            if ((JAVA_WITH_VALUE.contains(word) || NODE_WITH_VALUE.contains(word)) && at < words.size() - 1) {
+            boolean takesValue = JAVA_WITH_VALUE.contains(word) || NODE_WITH_VALUE.contains(word);
+            if (takesValue && at < words.size() - 1) {
                 at++;
             }
         }
@@ -75,7 +76,7 @@ public final class OptionParser {
         return word.equals(HIDDEN) || (word.startsWith("-") && !word.startsWith("--module="));
     }
 
-    /** The last value of an option counts. */
+    /** Returns the known options among these words. If an option comes twice, its last value counts. */
     public static Map<Option, Double> ofOptions(List<String> words) {
         Map<Option, Double> found = new EnumMap<>(Option.class);
         for (String word : words) {
@@ -90,7 +91,7 @@ public final class OptionParser {
                 found.put(Option.COLLECTOR, 1.0);
             } else {
                 int equals = word.indexOf('=');
-                add(equals < 0 ? word : word.substring(0, equals), word.substring(equals + 1), found);
+                addByName(equals < 0 ? word : word.substring(0, equals), word.substring(equals + 1), found);
             }
         }
         return Map.copyOf(found);
@@ -99,20 +100,20 @@ public final class OptionParser {
     private static void addHeap(String word, Map<Option, Double> found) {
         for (Option option : List.of(Option.MAX_HEAP, Option.INITIAL_HEAP, Option.YOUNG_GENERATION)) {
             if (word.startsWith(option.text())) {
-                found.put(option, size(word.substring(option.text().length())));
+                found.put(option, parseBytes(word.substring(option.text().length())));
             }
         }
     }
 
-    private static void add(String name, String value, Map<Option, Double> found) {
+    private static void addByName(String name, String value, Map<Option, Double> found) {
         switch (name.replace('_', '-')) {
-            case "-XX:MaxHeapSize" -> found.put(Option.MAX_HEAP, size(value));
-            case "-XX:InitialHeapSize" -> found.put(Option.INITIAL_HEAP, size(value));
-            case "-XX:MinHeapSize" -> found.put(Option.MIN_HEAP, size(value));
-            case "-XX:NewSize" -> found.put(Option.YOUNG_GENERATION, size(value));
-            case "-XX:MaxRAMPercentage" -> found.put(Option.MAX_RAM_PERCENTAGE, number(value));
-            case "-XX:MaxRAMFraction" -> found.put(Option.MAX_RAM_FRACTION, number(value));
-            case "-XX:MinRAMPercentage" -> found.put(Option.MIN_RAM_PERCENTAGE, number(value));
+            case "-XX:MaxHeapSize" -> found.put(Option.MAX_HEAP, parseBytes(value));
+            case "-XX:InitialHeapSize" -> found.put(Option.INITIAL_HEAP, parseBytes(value));
+            case "-XX:MinHeapSize" -> found.put(Option.MIN_HEAP, parseBytes(value));
+            case "-XX:NewSize" -> found.put(Option.YOUNG_GENERATION, parseBytes(value));
+            case "-XX:MaxRAMPercentage" -> found.put(Option.MAX_RAM_PERCENTAGE, parseNumber(value));
+            case "-XX:MaxRAMFraction" -> found.put(Option.MAX_RAM_FRACTION, parseNumber(value));
+            case "-XX:MinRAMPercentage" -> found.put(Option.MIN_RAM_PERCENTAGE, parseNumber(value));
             case "-XX:MaxRAM",
                     "-XX:-UseContainerSupport",
                     "-XX:ErgoHeapSizeLimit",
@@ -123,10 +124,10 @@ public final class OptionParser {
                     "-XX:MaxMetaspaceSize",
                     "-XX:-UseCompressedOops",
                     "-XX:-UseCompressedClassPointers" -> found.put(Option.CLASS_SPACE, 1.0);
-            case "-XX:ActiveProcessorCount" -> found.put(Option.ACTIVE_PROCESSORS, number(value));
-            case "-XX:ParallelGCThreads" -> found.put(Option.COLLECTOR_THREADS, number(value));
-            case "--max-old-space-size" -> found.put(Option.OLD_SPACE, number(value) * (1 << 20));
-            case "--max-old-space-size-percentage" -> found.put(Option.OLD_SPACE_PERCENTAGE, number(value));
+            case "-XX:ActiveProcessorCount" -> found.put(Option.ACTIVE_PROCESSORS, parseNumber(value));
+            case "-XX:ParallelGCThreads" -> found.put(Option.COLLECTOR_THREADS, parseNumber(value));
+            case "--max-old-space-size" -> found.put(Option.OLD_SPACE, parseNumber(value) * (1 << 20));
+            case "--max-old-space-size-percentage" -> found.put(Option.OLD_SPACE_PERCENTAGE, parseNumber(value));
             default -> {}
         }
     }
@@ -134,32 +135,32 @@ public final class OptionParser {
     /** Parses the value of an environment variable that is one option. .NET reads the settings of its collector as hexadecimal. */
     public static double ofVariable(Option option, String value) {
         return switch (option) {
-            case GO_MEMORY -> size(value);
-            case DOTNET_HEAP, DOTNET_HEAP_PERCENTAGE -> hex(value);
-            default -> number(value);
+            case GO_MEMORY -> parseBytes(value);
+            case DOTNET_HEAP, DOTNET_HEAP_PERCENTAGE -> parseHex(value);
+            default -> parseNumber(value);
         };
     }
 
-    private static double size(String text) {
+    private static double parseBytes(String text) {
         Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
             return Double.NaN;
         }
         int power = size.group(2) == null ? 0 : 1 + "kmgt".indexOf(size.group(2));
-        return positive(Long.parseLong(size.group(1)) * Math.pow(1_024, power));
+        return positiveOrNaN(Long.parseLong(size.group(1)) * Math.pow(1_024, power));
     }
 
-    private static double number(String text) {
-        return NUMBER.matcher(text).matches() ? positive(Double.parseDouble(text)) : Double.NaN;
+    private static double parseNumber(String text) {
+        return NUMBER.matcher(text).matches() ? positiveOrNaN(Double.parseDouble(text)) : Double.NaN;
     }
 
-    private static double hex(String text) {
+    private static double parseHex(String text) {
         Matcher hex = HEX.matcher(text);
-        return hex.matches() ? positive((double) Long.parseLong(hex.group(1), 16)) : Double.NaN;
+        return hex.matches() ? positiveOrNaN((double) Long.parseLong(hex.group(1), 16)) : Double.NaN;
     }
 
-    /** 0 selects the default, and Go's largest number means no limit. */
-    private static double positive(double value) {
+    /** Returns NaN for 0, which selects the default, and for a huge value, by which Go means no limit. */
+    private static double positiveOrNaN(double value) {
         return value > 0 && value < 0x1p56 ? value : Double.NaN;
     }
 }

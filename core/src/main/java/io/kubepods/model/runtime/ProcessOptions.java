@@ -14,60 +14,62 @@ import org.jspecify.annotations.Nullable;
 final class ProcessOptions {
     private static final long MIB = 1 << 20;
 
-    /** Scripts that compute -Xmx from the limit give the heap at least a quarter. */
+    /** A heap below this share of the limit is fixed: scripts that compute -Xmx give it at least a quarter. */
     private static final double LEAST_COMPUTED_SHARE = 0.2;
 
     private final String runtime;
     private final RuntimeSettings spec;
     private final @Nullable Long limitBytes;
     private final @Nullable Integer pid;
-    private final boolean isSeen;
+    private final boolean isCommandLineSeen;
     private final @Nullable JvmSigns signs;
     private final Map<Option, Double> options;
 
-    /** @param process null if only the spec is known */
+    /** Combines the spec's options with those of a process, which is null if only the spec is known. */
     ProcessOptions(String runtime, RuntimeSettings spec, @Nullable Long limitBytes, @Nullable RuntimeProcess process) {
         this.runtime = runtime;
         this.spec = spec;
         this.limitBytes = limitBytes;
-        Map<Option, Double> seen = process == null ? null : process.commandLine();
+        Map<Option, Double> commandLine = process == null ? null : process.commandLine();
         pid = process == null ? null : process.pid();
         signs = process == null ? null : process.signs();
-        isSeen = seen != null;
-        options = spec.options(seen);
+        isCommandLineSeen = commandLine != null;
+        options = spec.options(commandLine);
         boolean mayIgnoreSome = signs != null && signs.leastVersion() < 9 && options.containsKey(Option.SINCE_JAVA_9);
-        if (mayIgnoreSome && (seen == null || !seen.containsKey(Option.MAX_HEAP))) {
-            options.put(Option.MAX_HEAP, Double.NaN);
+        if (mayIgnoreSome && (commandLine == null || !commandLine.containsKey(Option.MAX_HEAP))) {
+            options.put(Option.MAX_HEAP, Double.NaN); // unknown, because Java 8 ignores JDK_JAVA_OPTIONS
         }
     }
 
+    /** Returns true if an option for this runtime's heap or threads has a known value. */
     boolean hasAny() {
         return Stream.concat(heapOptions().stream(), threadOptions().stream()).anyMatch(option -> value(option) > 0);
     }
 
-    /** @param isRunning true if a process of this runtime was seen */
+    /** Returns what the options say about the runtime. {@code isRunning} is true if one of its processes was seen. */
     RuntimeFacts facts(boolean isRunning, @Nullable ThreadUse threads) {
         boolean isJvm = runtime.equals(JVM);
         Heap heap = heap();
-        long chosen =
+        long defaultBytes =
                 isJvm && limitBytes != null ? JvmHeap.of(options, limitBytes).bytes() : 0;
-        RuntimeFacts.NodeHeap byNode =
-                signs != null && limitBytes != null && isSeen ? signs.nodeHeap(options, limitBytes) : null;
+        RuntimeFacts.NodeHeap nodeHeap =
+                signs != null && limitBytes != null && isCommandLineSeen ? signs.nodeHeap(options, limitBytes) : null;
+        boolean isProven = isCommandLineSeen || runtime.equals(GO) || (isRunning && runtime.equals(DOTNET));
         return new RuntimeFacts(
                 runtime,
-                isSeen || runtime.equals(GO) || (isRunning && runtime.equals(DOTNET)),
+                isProven,
                 heap,
                 parallelism(),
                 isJvm && !options.containsKey(Option.COLLECTOR),
                 threads,
                 pid,
-                unchecked(heap, byNode),
-                heap == null && chosen > 0 && isSeen ? chosen : null,
-                byNode);
+                whyHeapIsUnchecked(heap, nodeHeap),
+                heap == null && defaultBytes > 0 && isCommandLineSeen ? defaultBytes : null,
+                nodeHeap);
     }
 
-    private @Nullable String unchecked(@Nullable Heap heap, RuntimeFacts.@Nullable NodeHeap byNode) {
-        if (byNode != null) {
+    private @Nullable String whyHeapIsUnchecked(@Nullable Heap heap, RuntimeFacts.@Nullable NodeHeap nodeHeap) {
+        if (nodeHeap != null) {
             return "the JVM may have sized it by the node's memory";
         }
         if (heap != null || runtime.equals(GO)) {
@@ -76,7 +78,7 @@ final class ProcessOptions {
         return "the options that the agent can see do not give its size";
     }
 
-    /** The first one that is set decides. */
+    /** Returns the options that can size this runtime's heap. The first one that is set decides. */
     private List<Option> heapOptions() {
         return switch (runtime) {
             case JVM ->
@@ -116,14 +118,14 @@ final class ProcessOptions {
         boolean isInSpec = bytes == spec.options(null).getOrDefault(option, Double.NaN);
         boolean isSmall = limitBytes != null && bytes < LEAST_COMPUTED_SHARE * limitBytes;
         boolean isFixed = !spec.followsLimit() && (isInSpec || isSmall);
-        return bytes > 0 ? new Heap((long) bytes, option.text(), isFixed, initial()) : null;
+        return bytes > 0 ? new Heap((long) bytes, option.text(), isFixed, initialHeapBytes()) : null;
     }
 
     private @Nullable Heap ofPercentage(Option option, long limit) {
         if (runtime.equals(JVM)) {
             JvmHeap chosen = JvmHeap.of(options, limit);
             Option deciding = chosen.option();
-            return deciding == null ? null : new Heap(chosen.bytes(), deciding.text(), false, initial());
+            return deciding == null ? null : new Heap(chosen.bytes(), deciding.text(), false, initialHeapBytes());
         }
         double bytes = Math.floor(value(option) / 100 * limit / MIB) * MIB;
         return bytes > 0 && bytes <= limit ? new Heap((long) bytes, option.text(), false, 0) : null;
@@ -137,7 +139,7 @@ final class ProcessOptions {
                 .orElse(null);
     }
 
-    private long initial() {
+    private long initialHeapBytes() {
         return runtime.equals(JVM) ? (long) value(Option.INITIAL_HEAP) : 0;
     }
 

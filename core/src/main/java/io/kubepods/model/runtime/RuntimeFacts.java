@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * @param name {@link #JVM}, {@link #NODE}, {@link #DOTNET} or {@link #GO}; null for other programs
  * @param isProven false if the settings are from the spec alone, and the process may have others
  * @param choosesCollector true for a JVM that may choose its garbage collector by the limits
- * @param threads null also if the container is too calm for them to matter
- * @param pid of the process whose heap this is
+ * @param threads the CPU use of its threads; also null if the container is too calm for that to matter
+ * @param pid the process that has this heap
  * @param uncheckedHeap why the size of the heap is unknown or in doubt
  * @param defaultHeapBytes the heap of a JVM for which no visible option decides it
- * @param nodeHeap null unless a JVM may have missed its memory limit
+ * @param nodeHeap the heap as sized by the node's memory; null unless a JVM may have missed its memory limit
  */
 public record RuntimeFacts(
         @Nullable String name,
@@ -39,7 +39,7 @@ public record RuntimeFacts(
      * The heap that a JVM has if it takes its percentage of the node's memory.
      *
      * @param isLikely true if neither its options nor a heap within the limit explain the addresses that it has reserved
-     * @param areControllersListed see {@link JvmSigns}
+     * @param areControllersListed true if /proc/cgroups has all controllers that a JVM before 25 looks for
      */
     public record NodeHeap(long bytes, boolean isLikely, boolean areControllersListed) {}
 
@@ -47,7 +47,7 @@ public record RuntimeFacts(
         return new RuntimeFacts(null, false, null, null, false, threads, null, null, null, null);
     }
 
-    /** For a container whose processes each have a heap, none of which stands for all. */
+    /** Returns the facts for a container with several processes, none of whose heaps can stand for all. */
     static RuntimeFacts ofSeveral(String name, @Nullable ThreadUse threads) {
         String why = "several processes each have one";
         return new RuntimeFacts(name, false, null, null, name.equals(JVM), threads, null, why, null, null);

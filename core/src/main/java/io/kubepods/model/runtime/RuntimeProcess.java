@@ -17,7 +17,7 @@ public final class RuntimeProcess {
         return pid;
     }
 
-    /** Null until it was read. */
+    /** Returns the options in the process's command line; null until it was read. */
     public @Nullable Map<Option, Double> commandLine() {
         return commandLine;
     }

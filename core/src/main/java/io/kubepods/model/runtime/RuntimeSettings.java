@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options in a container's spec. Each map overrides the one before it.
  *
- * @param environment from variables that the runtime reads itself, and the size of a cache
- * @param launch what its command line probably has: from command and args, or from a variable such as JAVA_OPTS that scripts pass on
- * @param overrides from _JAVA_OPTIONS
+ * @param environment the options from variables that the runtime reads itself, and the size of a cache
+ * @param launch the probable command line: from command and args, or a variable that scripts pass on, such as JAVA_OPTS
+ * @param overrides the options from _JAVA_OPTIONS
  * @param followsLimit true if one of the values is computed from the memory limit
  */
 public record RuntimeSettings(
@@ -19,7 +19,7 @@ public record RuntimeSettings(
         boolean followsLimit) {
     public static final RuntimeSettings NONE = new RuntimeSettings(Map.of(), Map.of(), Map.of(), false);
 
-    /** @param commandLine that of the process; null if it was not seen */
+    /** Returns the options that apply. The process's command line replaces {@link #launch}, unless it is null. */
     Map<Option, Double> options(@Nullable Map<Option, Double> commandLine) {
         Map<Option, Double> all = new EnumMap<>(Option.class);
         all.putAll(environment);

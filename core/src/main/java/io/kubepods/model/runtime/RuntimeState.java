@@ -22,24 +22,24 @@ public final class RuntimeState {
 
     /** Measures a container's threads. */
     public interface Threads {
-        /** Null until it has two intervals. */
+        /** Returns the threads' use of CPU; null until two intervals were measured. */
         @Nullable
         ThreadUse use();
     }
 
-    /** For a container whose processes were not seen. */
+    /** Returns the facts from a spec alone, for a container whose processes were not seen; null if there are none. */
     public static @Nullable RuntimeFacts ofSpec(RuntimeSettings spec, @Nullable Long limitBytes) {
         return new RuntimeState().facts(spec, limitBytes);
     }
 
-    /** @param found null if none of the processes is a JVM, Node.js or .NET */
+    /** Records the runtime's name and processes. The name is null if no process is a JVM, Node.js or .NET. */
     public void setProcesses(@Nullable String found, int... pids) {
         areProcessesSeen = true;
         name = found;
-        processes = IntStream.of(pids).mapToObj(this::process).toList();
+        processes = IntStream.of(pids).mapToObj(this::knownOrNewProcess).toList();
     }
 
-    private RuntimeProcess process(int pid) {
+    private RuntimeProcess knownOrNewProcess(int pid) {
         return processes.stream()
                 .filter(each -> each.pid() == pid)
                 .findFirst()
@@ -63,37 +63,39 @@ public final class RuntimeState {
         sampler = value;
     }
 
-    /** @param limitBytes the container's memory limit; null if it has none */
+    /** Returns what is known about the runtime; null if nothing. The memory limit is null if there is none. */
     public @Nullable RuntimeFacts facts(RuntimeSettings spec, @Nullable Long limitBytes) {
         ThreadUse threads = sampler == null ? null : sampler.use();
         if (name == null && threads == null && spec.equals(RuntimeSettings.NONE)) {
             return null;
         }
-        String runtime = name != null ? name : guess(spec);
+        String runtime = name != null ? name : guessRuntime(spec);
         if (runtime == null) {
             return threads == null ? null : RuntimeFacts.ofOtherProgram(threads);
         }
         if (processes.isEmpty()) {
             return new ProcessOptions(runtime, spec, limitBytes, null).facts(name != null, threads);
         }
-        List<RuntimeFacts> all = processes.stream()
-                .map(each -> new ProcessOptions(runtime, spec, limitBytes, each).facts(true, threads))
+        List<RuntimeFacts> largestFirst = processes.stream()
+                .map(each -> new ProcessOptions(runtime, spec, limitBytes, each).facts(/* isRunning= */ true, threads))
                 .sorted(Comparator.comparingLong(RuntimeState::provenBytes).reversed())
                 .toList();
-        return all.size() == 1 || standsForAll(all.getFirst(), all.subList(1, all.size()), limitBytes)
-                ? all.getFirst()
+        RuntimeFacts largest = largestFirst.getFirst();
+        List<RuntimeFacts> others = largestFirst.subList(1, largestFirst.size());
+        return others.isEmpty() || standsForAll(largest, others, limitBytes)
+                ? largest
                 : RuntimeFacts.ofSeveral(runtime, threads);
     }
 
-    /** Go's processes have no name by which to know them. */
-    private @Nullable String guess(RuntimeSettings spec) {
+    /** Guesses the runtime from the spec's options. If processes were seen, only Go can have gone unrecognised. */
+    private @Nullable String guessRuntime(RuntimeSettings spec) {
         return (areProcessesSeen ? Stream.of(GO) : Stream.of(JVM, NODE, DOTNET, GO))
                 .filter(runtime -> new ProcessOptions(runtime, spec, null, null).hasAny())
                 .findFirst()
                 .orElse(null);
     }
 
-    /** True if the largest heap is too large by itself, or if the other processes are launchers or tools. */
+    /** Returns true if the largest heap can stand for all: it alone is too large, or the others are small tools. */
     private static boolean standsForAll(RuntimeFacts largest, List<RuntimeFacts> others, @Nullable Long limitBytes) {
         Heap heap = largest.heap();
         if (heap == null || !largest.isProven()) {
