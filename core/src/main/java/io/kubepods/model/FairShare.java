@@ -13,11 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The rule for all bounded lists: the namespace with the most entries loses its oldest. So every namespace keeps its newest entry, as long as
- * the list has room for one of each.
+ * Shortens a list fairly: the namespace with the most entries loses its oldest. So every namespace keeps its newest
+ * entry, as long as the list has room for one of each. All bounded lists use this rule. For example, a list has three
+ * entries of A and an older one of B. Trimming it to three removes the oldest of A.
  */
 public final class FairShare<T> {
-    /** The namespace, and then the groups inside it. */
+    /** The functions that group the entries: first by namespace, and then inside it. */
     private final List<Function<T, ?>> levels;
 
     private FairShare(List<Function<T, ?>> levels) {
@@ -28,7 +29,7 @@ public final class FairShare<T> {
         return new FairShare<>(List.of(namespace));
     }
 
-    /** Applies the same rule to groups inside the namespace, such as causes or pods. */
+    /** Returns a rule that also shares each namespace's room between groups, such as causes or pods. */
     public FairShare<T> thenBy(Function<T, ?> group) {
         List<Function<T, ?>> more = new ArrayList<>(levels);
         more.add(group);
@@ -64,15 +65,16 @@ public final class FairShare<T> {
         return List.copyOf(removed);
     }
 
-    /** Orders the indexes: the first of each group, then the second of each, and so on. The newer entry wins a tie. */
+    /** Returns the indexes in turns: each group's first, then each group's second, and so on. The newer wins a tie. */
     private int[] takeTurns(List<T> all, int[] order, List<Function<T, ?>> groupBy) {
-        Map<List<Object>, Integer> taken = new HashMap<>();
-        long[] turns = new long[order.length];
+        Map<List<Object>, Integer> countByGroup = new HashMap<>();
+        long[] sortKeys = new long[order.length];
         for (int index : order) {
             List<Object> group = new ArrayList<>(groupBy.size());
             groupBy.forEach(level -> group.add(level.apply(all.get(index))));
-            turns[index] = ((long) taken.merge(group, 1, Integer::sum) << Integer.SIZE) | index;
+            long turn = countByGroup.merge(group, 1, Integer::sum);
+            sortKeys[index] = (turn << Integer.SIZE) | index; // sorts by turn, and then by index
         }
-        return Arrays.stream(turns).sorted().mapToInt(turn -> (int) turn).toArray();
+        return Arrays.stream(sortKeys).sorted().mapToInt(key -> (int) key).toArray();
     }
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says that a full list has dropped records. The components are in the state file and in the JSON API.
+ * Says whose records a full list has dropped. The components are in the state file and in the JSON API.
  *
  * @param namespace null for any; "" for pods that the API had not named
  * @param pod null for any of the namespace
@@ -15,7 +15,7 @@ public record Gap(@Nullable String namespace, @Nullable String pod, Instant unti
         return (namespace == null || namespace.equals(otherNamespace)) && (pod == null || pod.equals(otherPod));
     }
 
-    /** A pod without a name may be any pod. */
+    /** Returns true if the gap {@link #includes} this pod, or is about unnamed pods, which may be any pod. */
     public boolean mayInclude(String otherNamespace, String otherPod) {
         return "".equals(namespace) || includes(otherNamespace, otherPod);
     }

@@ -1,4 +1,4 @@
-/** Pods and values, without I/O. */
+/** Values without I/O that many packages share: the rules for full lists, and counts that wait for scrapers. */
 @NullMarked
 package io.kubepods.model;
 
