@@ -9,22 +9,22 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Labels of a subject or of a point, encoded once and sorted by name: {@code namespace="shop",pod="cart-0",}. */
+/** Labels that are sorted by name, and encoded once for many scrapes: {@code namespace="shop",pod="cart-0",}. */
 public final class EncodedLabels {
     static final EncodedLabels NONE = of(Labels.EMPTY);
 
     private final String[] names;
     private final byte[] bytes;
-    private final int[] ends; // of each label
-    private @Nullable EncodedLabels protobuf;
+    private final int[] endOffsets; // where each label ends in bytes
+    private @Nullable EncodedLabels protobuf; // null until a scrape asks for protobuf
 
-    private EncodedLabels(String[] names, IntFunction<byte[]> label) {
+    private EncodedLabels(String[] names, IntFunction<byte[]> encodeLabel) {
         this.names = names;
-        ends = new int[names.length];
+        endOffsets = new int[names.length];
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (int i = 0; i < names.length; i++) {
-            all.writeBytes(label.apply(i));
-            ends[i] = all.size();
+            all.writeBytes(encodeLabel.apply(i));
+            endOffsets[i] = all.size();
         }
         bytes = all.toByteArray();
     }
@@ -33,67 +33,66 @@ public final class EncodedLabels {
         return of(labels, null);
     }
 
-    /** @param before other labels; their array of names is shared if it is equal */
-    static EncodedLabels of(Labels labels, @Nullable EncodedLabels before) {
+    /** Encodes labels as text. To save memory, the result shares the names of {@code similar} if they are equal. */
+    static EncodedLabels of(Labels labels, @Nullable EncodedLabels similar) {
         String[] names = new String[labels.size()];
         Arrays.setAll(names, labels::getName);
         return new EncodedLabels(
-                before != null && Arrays.equals(before.names, names) ? before.names : names,
-                i -> text(names[i], labels.getValue(i)));
+                similar != null && Arrays.equals(similar.names, names) ? similar.names : names,
+                i -> encodeAsText(names[i], labels.getValue(i)));
     }
 
-    /** The label {@code le} of a histogram's bucket in the text formats. The library writes it last. */
+    /** Returns a bucket's label {@code le} for the text formats. It sorts last, as in the Prometheus library. */
     static EncodedLabels bucket(double bound) {
         String value = Double.isInfinite(bound) ? "+Inf" : Double.toString(bound);
-        return new EncodedLabels(new String[] {"\uffff"}, _ -> text("le", value));
+        return new EncodedLabels(new String[] {"\uffff"}, _ -> encodeAsText("le", value));
     }
 
-    private static byte[] text(String name, String value) {
+    private static byte[] encodeAsText(String name, String value) {
         String escaped = value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
         return (name + "=\"" + escaped + "\",").getBytes(UTF_8);
     }
 
-    /** The same labels as fields of a protobuf message. They are made from the text, so that no strings need to be kept. */
+    /** Returns these labels as protobuf fields. They are made from the text, so that no strings need to be kept. */
     EncodedLabels protobuf() {
-        EncodedLabels known = protobuf;
-        if (known == null) {
-            known = new EncodedLabels(names, i -> ProtobufFamily.label(names[i], value(i)));
-            protobuf = known;
+        EncodedLabels cached = protobuf;
+        if (cached == null) {
+            cached = new EncodedLabels(names, i -> ProtobufFamily.label(names[i], decodeValue(i)));
+            protobuf = cached;
         }
-        return known;
+        return cached;
     }
 
-    private String value(int index) {
-        int from = begin(index) + names[index].length() + "=\"".length();
-        return new String(bytes, from, ends[index] - "\",".length() - from, UTF_8).translateEscapes();
+    private String decodeValue(int index) {
+        int from = startOffset(index) + names[index].length() + "=\"".length();
+        return new String(bytes, from, endOffsets[index] - "\",".length() - from, UTF_8).translateEscapes();
     }
 
-    private int begin(int index) {
-        return index == 0 ? 0 : ends[index - 1];
+    private int startOffset(int index) {
+        return index == 0 ? 0 : endOffsets[index - 1];
     }
 
-    /** In bytes. */
-    int length() {
+    int lengthBytes() {
         return bytes.length;
     }
 
-    /** Writes the labels, merged with those of a point in the same encoding. */
-    void append(OutputBuffer buffer, EncodedLabels point) throws IOException {
-        int next = 0;
-        for (int i = 0; i < point.names.length; i++) {
-            int before = next;
-            while (next < names.length && names[next].compareTo(point.names[i]) < 0) {
-                next++;
+    /** Writes these labels and the others, merged in the order of their names. Both must have the same encoding. */
+    void append(OutputBuffer buffer, EncodedLabels others) throws IOException {
+        int nextOwn = 0;
+        for (int i = 0; i < others.names.length; i++) {
+            int firstOwn = nextOwn;
+            while (nextOwn < names.length && names[nextOwn].compareTo(others.names[i]) < 0) {
+                nextOwn++;
             }
-            append(buffer, before, next);
-            point.append(buffer, i, i + 1);
+            appendRange(buffer, firstOwn, nextOwn);
+            others.appendRange(buffer, i, i + 1);
         }
-        append(buffer, next, names.length);
+        appendRange(buffer, nextOwn, names.length);
     }
 
-    private void append(OutputBuffer buffer, int from, int to) throws IOException {
-        if (from < to) {
-            buffer.write(bytes, begin(from), ends[to - 1] - begin(from));
+    private void appendRange(OutputBuffer buffer, int fromLabel, int toLabel) throws IOException {
+        if (fromLabel < toLabel) {
+            buffer.write(bytes, startOffset(fromLabel), endOffsets[toLabel - 1] - startOffset(fromLabel));
         }
     }
 }

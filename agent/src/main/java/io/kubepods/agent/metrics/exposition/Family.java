@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * no series. {@link Families} creates it.
  *
  * @param labels the labels besides the subject's
- * @param points one for each combination of the labels' values, or a single one without a label
- * @param texts the labels of an info family, which hold its values; empty in other families
- * @param histogram only for a histogram, which has no points
- * @param sparse only for a family whose label values differ between subjects, which has no points
- * @param group null if {@code --metrics.disable} cannot leave it out
+ * @param points the series of each subject: one for each combination of label values, or one if there are no labels
+ * @param texts the labels whose values are computed from the subject, as in an info family
+ * @param histogram returns a subject's histogram; null unless the family is a histogram, which has no points
+ * @param sparse lists a subject's series instead of {@code points}; null unless they differ between subjects
+ * @param group null if {@code --metrics.disable} cannot leave the family out
  * @param needs the files that are read only for scrapes with this family
  */
 public record Family<T>(
@@ -44,11 +44,12 @@ public record Family<T>(
         HISTOGRAM
     }
 
-    /** @param value the label's value; "" leaves the label out */
+    /** A label whose value is computed from the subject. The value "" leaves the label out. */
     public record Text<T>(String label, Function<T, String> value) {}
 
-    /** @param labelValues as many as the family has labels */
+    /** One series of each subject: a value for each of the family's labels, and the function for its number. */
     public record Point<T>(List<String> labelValues, ToDoubleFunction<T> value) {
+        /** Returns a point that has a series only while its number is above the threshold. */
         public Point<T> onlyAbove(double threshold) {
             return new Point<>(labelValues, subject -> {
                 double number = value.applyAsDouble(subject);
@@ -57,7 +58,7 @@ public record Family<T>(
         }
     }
 
-    /** @param labelValues of the points that need the files; empty if all do */
+    /** Files that are read only for the points with these label values, or for all points if the list is empty. */
     public record Need(Extra files, List<String> labelValues) {
         boolean appliesTo(Family<?> family) {
             return labelValues.isEmpty()
@@ -65,7 +66,7 @@ public record Family<T>(
         }
     }
 
-    /** Lists the series of a subject, each with its labels besides the subject's. Two calls in one scrape must list the same. */
+    /** Lists a subject's series, each with its own labels and its value. Two calls in one scrape must agree. */
     @FunctionalInterface
     public interface Sparse<T> {
         void series(T subject, ObjDoubleConsumer<EncodedLabels> each);
@@ -83,7 +84,7 @@ public record Family<T>(
         return new Family<>(name, help, labels, points, texts, histogram, sparse, other, needs);
     }
 
-    /** The files that its points need. A profile may have left out the points for other files. */
+    /** Returns the optional files that the family needs. Points that a profile has left out need none. */
     List<Extra> extras() {
         return needs.stream()
                 .filter(need -> need.appliesTo(this))
@@ -95,12 +96,16 @@ public record Family<T>(
         if (histogram != null) {
             return Type.HISTOGRAM;
         }
-        return name.endsWith("_total") ? Type.COUNTER : name.endsWith("_info") ? Type.INFO : Type.GAUGE;
+        if (name.endsWith("_total")) {
+            return Type.COUNTER;
+        }
+        return name.endsWith("_info") ? Type.INFO : Type.GAUGE;
     }
 
+    /** Returns the name without {@code _total} or {@code _info}, the help, and the unit in which that name ends. */
     MetricMetadata metadata() {
         String base = name.replaceFirst("_(total|info)$", "");
-        Unit unit = base.endsWith("_seconds") ? Unit.SECONDS : base.endsWith("_bytes") ? Unit.BYTES : null;
-        return new MetricMetadata(base, help, unit);
+        Unit bytesOrNone = base.endsWith("_bytes") ? Unit.BYTES : null;
+        return new MetricMetadata(base, help, base.endsWith("_seconds") ? Unit.SECONDS : bytesOrNone);
     }
 }

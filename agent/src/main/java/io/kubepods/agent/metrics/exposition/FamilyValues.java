@@ -12,25 +12,26 @@ import org.jspecify.annotations.Nullable;
  * A family's values in one scrape. They are copied under the sampler's lock, and written after it is released. Labels are encoded once, so
  * a scrape creates no object per series.
  *
- * <p>The values form a grid with a row for each subject and a column for each point. A sparse family has a row for each series.
+ * <p>The values form a grid. Each subject, such as a pod, has a row. Each point, which is one of a subject's series,
+ * has a column. In a sparse family, whose points differ between subjects, each series has its own row.
  */
 final class FamilyValues {
-    private static final Reference<double[]> NONE = new SoftReference<>(null);
-    private static final double[] WRITTEN = {};
+    private static final Reference<double[]> NO_SPARE = new SoftReference<>(null);
+    private static final double[] RELEASED = {}; // replaces an array that was given back for reuse
 
     /** Arrays have room for a multiple of this many rows, so that they still fit after pods have come and gone. */
     private static final int ROWS_PER_STEP = 32;
 
     /** The parts of a family that are the same in every scrape. */
     static final class Template {
-        /** Without {@code _total} and {@code _info}. */
+        /** The family's name without {@code _total} or {@code _info}. */
         final String name;
 
-        private final EncodedLabels[] columns;
+        private final EncodedLabels[] columns; // the labels of each column
         private final TextFamily text;
         private final ProtobufFamily protobuf;
         /** The array of an earlier scrape, for reuse. The garbage collector takes it if the heap is small. */
-        private final AtomicReference<Reference<double[]>> spare = new AtomicReference<>(NONE);
+        private final AtomicReference<Reference<double[]>> spare = new AtomicReference<>(NO_SPARE);
 
         Template(Family<?> family) {
             name = family.metadata().getPrometheusName();
@@ -47,10 +48,10 @@ final class FamilyValues {
             protobuf = new ProtobufFamily(family);
         }
 
-        /** Returns an array with any content. */
+        /** Returns an array for this many rows: the spare one if its size fits, or a new one. It is not cleared. */
         private double[] takeArray(int rows) {
             int length = (rows / ROWS_PER_STEP + 1) * ROWS_PER_STEP * columns.length;
-            double[] values = spare.getAndSet(NONE).get();
+            double[] values = spare.getAndSet(NO_SPARE).get();
             return values != null && values.length >= length && values.length <= 2 * length
                     ? values
                     : new double[length];
@@ -64,7 +65,7 @@ final class FamilyValues {
     private double[] values;
     private @Nullable Exemplar @Nullable [] exemplars;
     private @Nullable ProtobufMessage @Nullable [] histograms;
-    private int count;
+    private int addedValues;
     private boolean hasValues;
 
     /**
@@ -81,7 +82,7 @@ final class FamilyValues {
 
     /** Adds the next value, row by row. */
     void add(double value) {
-        values[count++] = value;
+        values[addedValues++] = value;
         hasValues |= !Double.isNaN(value);
     }
 
@@ -90,15 +91,15 @@ final class FamilyValues {
         if (exemplars == null) {
             exemplars = new Exemplar[values.length];
         }
-        exemplars[count - 1] = exemplar;
+        exemplars[addedValues - 1] = exemplar;
     }
 
-    /** Sets what protobuf has instead of the row that was added last. */
+    /** Sets the histogram that the protobuf format writes instead of the values of the row that was added last. */
     void setHistogram(ProtobufMessage histogram) {
         if (histograms == null) {
             histograms = new ProtobufMessage[subjects.length];
         }
-        histograms[(count - 1) / columns] = histogram;
+        histograms[(addedValues - 1) / columns] = histogram;
     }
 
     /** Adds this family to a scrape, unless no subject has a value. */
@@ -106,13 +107,13 @@ final class FamilyValues {
         if (hasValues) {
             scrape.add(this);
         } else {
-            freeArray();
+            releaseArray();
         }
     }
 
-    private void freeArray() {
+    private void releaseArray() {
         template.spare.set(new SoftReference<>(values));
-        values = WRITTEN;
+        values = RELEASED;
     }
 
     String name() {
@@ -131,11 +132,12 @@ final class FamilyValues {
         return subjects[row];
     }
 
+    /** Returns the labels that this cell has besides those of its {@link #subject}. */
     EncodedLabels point(int row, int column) {
         return sparsePoints == null ? template.columns[column] : sparsePoints[row];
     }
 
-    /** NaN means no series. */
+    /** Returns the value in this cell; NaN if there is no series. */
     double value(int row, int column) {
         return values[row * columns + column];
     }
@@ -150,7 +152,7 @@ final class FamilyValues {
         return histograms == null ? null : histograms[row];
     }
 
-    /** Can be called only once. */
+    /** Writes the family in this format, and gives its array back for reuse. Can be called only once. */
     void write(OutputBuffer buffer, Format format) throws IOException {
         if (values.length == 0) {
             throw new IllegalStateException(name() + " has already been written");
@@ -160,6 +162,6 @@ final class FamilyValues {
         } else {
             template.text.write(this, buffer, format == Format.OPEN_METRICS);
         }
-        freeArray();
+        releaseArray();
     }
 }

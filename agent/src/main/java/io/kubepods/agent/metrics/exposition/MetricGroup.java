@@ -14,12 +14,12 @@ public enum MetricGroup {
     PROBLEMS,
     THROTTLE_HISTOGRAMS;
 
-    /** As users write it. */
+    /** Returns the group's name as users write it, such as {@code memory-stat}. */
     public String label() {
         return name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
     }
 
-    /** @throws IllegalArgumentException if there is no such group; the message is for the user */
+    /** Returns the group with this label, or throws an {@link IllegalArgumentException} with a message for the user. */
     public static MetricGroup of(String label) {
         return Arrays.stream(values())
                 .filter(group -> group.label().equals(label))

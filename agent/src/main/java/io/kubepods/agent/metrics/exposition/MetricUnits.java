@@ -10,22 +10,22 @@ public final class MetricUnits {
 
     private MetricUnits() {}
 
-    /** A count or bytes. Negative means absent. */
+    /** Returns a count or a number of bytes unchanged; NaN if it is negative, which means absent. */
     public static double of(long value) {
         return value < 0 ? Double.NaN : value;
     }
 
-    /** Microseconds as seconds. */
+    /** Converts microseconds to seconds; NaN if they are negative. */
     public static double seconds(long micros) {
         return micros < 0 ? Double.NaN : micros / MICROS_PER_SECOND;
     }
 
-    /** Thousandths of a core as cores. */
+    /** Converts the CPU amount from thousandths of a core to cores; NaN if it is negative. */
     public static double cores(Quantities amounts) {
         return amounts.cpuMillis() < 0 ? Double.NaN : amounts.cpuMillis() / MILLIS_PER_CORE;
     }
 
-    /** A limit. {@code max} means no limit, and gives no series. */
+    /** Returns a limit unchanged; NaN if it is absent, or is {@code max}, which means no limit. */
     public static double limit(long value) {
         return value == Value.MAX ? Double.NaN : of(value);
     }

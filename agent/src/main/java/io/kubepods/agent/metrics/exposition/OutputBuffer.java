@@ -5,36 +5,39 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Buffers a response, and formats most numbers as text without allocating. */
+/**
+ * Buffers a response, and formats most numbers as text without allocating. For example, 541 becomes {@code 541.0}, 0.25
+ * becomes {@code 0.25}, and 170917888 becomes {@code 1.70917888E8}.
+ */
 final class OutputBuffer extends OutputStream {
-    private static final int CAPACITY = 16 * 1024;
+    private static final int CAPACITY_BYTES = 16 * 1024;
 
-    /** The number of bytes that stay in the buffer when it is written out, so that {@link #removeLast} can remove them. */
-    private static final int KEPT = 16;
+    /** The bytes that stay in a full buffer when it is written out, so that {@link #removeLast} can remove them. */
+    private static final int KEPT_BYTES = 16;
 
-    /** Decimals of seconds that the kernel counts in microseconds. */
-    private static final int MICROS = 6;
+    /** The decimal places of a time in seconds that the kernel has counted in microseconds. */
+    private static final int MICROS_DECIMALS = 6;
 
     private static final double MICROS_PER_SECOND = 1e6;
 
-    /** Doubles with up to 15 digits are distinct. */
-    private static final double EXACT = 1e15;
+    /** Numbers below this have at most 15 digits, so no two of them are the same double. */
+    private static final double EXACT_BELOW = 1e15;
 
-    /** {@link Double#toString} writes numbers from 10<sup>-3</sup> to 10<sup>7</sup> without an exponent. */
-    private static final int MIN_POINT = -2;
+    /** The decimal point's lowest position without an exponent. {@link Double#toString} has none from 0.001 to 10^7. */
+    private static final int MIN_POINT_POSITION = -2;
 
-    private static final int MAX_POINT = 7;
+    private static final int MAX_POINT_POSITION = 7;
 
     private static final long MAX_UNSIGNED_INT = 0xffff_ffffL;
     /** 2<sup>35</sup> / 10, rounded up: exact for all numbers up to {@link #MAX_UNSIGNED_INT}. */
-    private static final long TENTH = 0xcccc_cccdL;
+    private static final long TENTH_FACTOR = 0xcccc_cccdL;
 
     private static final int TENTH_BITS = 35;
 
     private static final byte[] ZERO = "0.0".getBytes(US_ASCII);
 
     private final OutputStream out;
-    private final byte[] bytes = new byte[CAPACITY];
+    private final byte[] bytes = new byte[CAPACITY_BYTES];
     private final byte[] digits = new byte[20];
     private int length;
 
@@ -44,7 +47,7 @@ final class OutputBuffer extends OutputStream {
 
     @Override
     public void write(int b) throws IOException {
-        if (length == CAPACITY) {
+        if (length == CAPACITY_BYTES) {
             makeRoom();
         }
         bytes[length++] = (byte) b;
@@ -54,10 +57,10 @@ final class OutputBuffer extends OutputStream {
     public void write(byte[] text, int from, int count) throws IOException {
         int at = from;
         for (int left = count; left > 0; ) {
-            if (length == CAPACITY) {
+            if (length == CAPACITY_BYTES) {
                 makeRoom();
             }
-            int part = Math.min(left, CAPACITY - length);
+            int part = Math.min(left, CAPACITY_BYTES - length);
             System.arraycopy(text, at, bytes, length, part);
             length += part;
             at += part;
@@ -66,17 +69,17 @@ final class OutputBuffer extends OutputStream {
     }
 
     private void makeRoom() throws IOException {
-        out.write(bytes, 0, CAPACITY - KEPT);
-        System.arraycopy(bytes, CAPACITY - KEPT, bytes, 0, KEPT);
-        length = KEPT;
+        out.write(bytes, 0, CAPACITY_BYTES - KEPT_BYTES);
+        System.arraycopy(bytes, CAPACITY_BYTES - KEPT_BYTES, bytes, 0, KEPT_BYTES);
+        length = KEPT_BYTES;
     }
 
-    /** Removes text from the end, at most {@link #KEPT} bytes. */
+    /** Removes text from the end, at most {@link #KEPT_BYTES} bytes. */
     void removeLast(int count) {
         length -= count;
     }
 
-    /** Writes the rest. {@link #flush} does nothing, because the library calls it after each family. */
+    /** Writes out the buffered bytes. {@link #flush} does not, because the library calls it after each family. */
     void end() throws IOException {
         out.write(bytes, 0, length);
         length = 0;
@@ -96,12 +99,12 @@ final class OutputBuffer extends OutputStream {
 
     /** Appends a count without a decimal point. Must not be negative. */
     void appendWhole(long number) throws IOException {
-        int first = format(number);
+        int first = storeDigits(number);
         write(digits, first, digits.length - first);
     }
 
     /** Writes the number to the end of {@link #digits}. Returns the position of its first digit. */
-    private int format(long number) {
+    private int storeDigits(long number) {
         long rest = number;
         int first = digits.length;
         do {
@@ -112,12 +115,12 @@ final class OutputBuffer extends OutputStream {
         return first;
     }
 
-    /** Divides by ten. The JVM's first compiler calls a slow function for each division of a long. */
+    /** Divides by ten, mostly by multiplying. The JVM's first compiler calls a slow function to divide a long. */
     private static long tenth(long number) {
-        return number <= MAX_UNSIGNED_INT ? (number * TENTH) >>> TENTH_BITS : number / 10;
+        return number <= MAX_UNSIGNED_INT ? (number * TENTH_FACTOR) >>> TENTH_BITS : number / 10;
     }
 
-    /** Appends seconds since 1970 with milliseconds. */
+    /** Appends milliseconds since 1970 as seconds with three decimal places. */
     void appendSeconds(long millis) throws IOException {
         appendWhole(millis / 1_000);
         append('.');
@@ -132,14 +135,14 @@ final class OutputBuffer extends OutputStream {
             append(ZERO);
             return;
         }
-        double size = Math.abs(value);
-        if (size < EXACT && size == (long) size && size != 0) {
-            appendDecimal(value < 0, (long) size, 0);
+        double magnitude = Math.abs(value);
+        if (magnitude < EXACT_BELOW && magnitude == (long) magnitude && magnitude != 0) {
+            appendDecimal(value < 0, (long) magnitude, 0);
             return;
         }
-        double micros = Math.rint(size * MICROS_PER_SECOND);
-        if (micros < EXACT && micros > 0 && micros / MICROS_PER_SECOND == size) {
-            appendDecimal(value < 0, (long) micros, MICROS);
+        double micros = Math.rint(magnitude * MICROS_PER_SECOND);
+        if (micros < EXACT_BELOW && micros > 0 && micros / MICROS_PER_SECOND == magnitude) {
+            appendDecimal(value < 0, (long) micros, MICROS_DECIMALS);
         } else if (Double.isInfinite(value)) {
             append(value > 0 ? "+Inf" : "-Inf");
         } else {
@@ -147,24 +150,24 @@ final class OutputBuffer extends OutputStream {
         }
     }
 
-    /** @param decimals how many of the number's digits are decimals */
+    /** Appends {@code number}, whose last {@code decimals} digits are decimal places: 2500 with 3 gives 2.5. */
     private void appendDecimal(boolean isNegative, long number, int decimals) throws IOException {
         long rest = number;
         int scale = decimals;
         for (long tenth = tenth(rest); 10 * tenth == rest && rest != 0; tenth = tenth(rest)) {
-            rest = tenth;
+            rest = tenth; // removes a trailing zero
             scale--;
         }
-        int first = format(rest);
-        int count = digits.length - first;
-        int point = count - scale; // position of the decimal point in the digits
+        int firstDigit = storeDigits(rest);
+        int digitCount = digits.length - firstDigit;
+        int point = digitCount - scale; // position of the decimal point in the digits
         if (isNegative) {
             append('-');
         }
-        if (point < MIN_POINT || point > MAX_POINT) {
-            append((char) digits[first]);
+        if (point < MIN_POINT_POSITION || point > MAX_POINT_POSITION) {
+            append((char) digits[firstDigit]);
             append('.');
-            appendOrZero(first + 1, count - 1);
+            appendDigitsOrZero(firstDigit + 1, digitCount - 1);
             append('E');
             if (point < 1) {
                 append('-');
@@ -174,16 +177,16 @@ final class OutputBuffer extends OutputStream {
             append('0');
             append('.');
             appendZeros(-point);
-            write(digits, first, count);
+            write(digits, firstDigit, digitCount);
         } else {
-            write(digits, first, Math.min(point, count));
-            appendZeros(point - count);
+            write(digits, firstDigit, Math.min(point, digitCount));
+            appendZeros(point - digitCount);
             append('.');
-            appendOrZero(first + point, count - point);
+            appendDigitsOrZero(firstDigit + point, digitCount - point);
         }
     }
 
-    private void appendOrZero(int from, int count) throws IOException {
+    private void appendDigitsOrZero(int from, int count) throws IOException {
         if (count > 0) {
             write(digits, from, count);
         } else {

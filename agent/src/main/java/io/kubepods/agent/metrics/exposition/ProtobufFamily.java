@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * length. A first pass over the values adds it up, so that the message is never in memory.
  */
 final class ProtobufFamily {
+    // Field numbers in metrics.proto.
     private static final int FAMILY_NAME = 1;
     private static final int FAMILY_HELP = 2;
     private static final int FAMILY_TYPE = 3;
@@ -54,6 +55,7 @@ final class ProtobufFamily {
         };
     }
 
+    /** Returns one label, encoded as a field of a Metric. */
     static byte[] label(String name, String value) {
         return new ProtobufMessage().message(LABEL, labelPair(name, value)).toBytes();
     }
@@ -72,8 +74,9 @@ final class ProtobufFamily {
         for (int row = 0; row < values.rows(); row++) {
             for (int i = 0; i < columns; i++) {
                 if (!Double.isNaN(values.value(row, i))) {
-                    length += nestedLength(metricLength(
-                            values.subject(row).protobuf(), point(values, row, i), detail(values, row, i)));
+                    EncodedLabels subject = values.subject(row).protobuf();
+                    EncodedLabels point = pointLabels(values, row, i);
+                    length += nestedLength(metricLength(subject, point, complexValue(values, row, i)));
                 }
             }
         }
@@ -88,35 +91,38 @@ final class ProtobufFamily {
         }
     }
 
+    /** Writes one series as a Metric: its length, its labels and its value. Overwrites {@code scratch}. */
     private void writeMetric(FamilyValues values, int row, int column, ProtobufMessage scratch, OutputBuffer buffer)
             throws IOException {
         EncodedLabels subject = values.subject(row).protobuf();
-        EncodedLabels point = point(values, row, column);
-        ProtobufMessage detail = detail(values, row, column);
+        EncodedLabels point = pointLabels(values, row, column);
+        ProtobufMessage complex = complexValue(values, row, column);
         scratch.clear()
-                .prefix(FAMILY_METRIC, metricLength(subject, point, detail))
+                .prefix(FAMILY_METRIC, metricLength(subject, point, complex))
                 .writeTo(buffer);
         subject.append(buffer, point);
-        if (detail == null) {
+        if (complex == null) {
             scratch.clear().prefix(type.field, VALUE_BYTES).decimal(VALUE, values.value(row, column));
         } else {
-            scratch.clear().message(type.field, detail);
+            scratch.clear().message(type.field, complex);
         }
         scratch.writeTo(buffer);
     }
 
-    private static int metricLength(EncodedLabels subject, EncodedLabels point, @Nullable ProtobufMessage detail) {
-        return subject.length() + point.length() + nestedLength(detail == null ? VALUE_BYTES : detail.length());
+    private static int metricLength(EncodedLabels subject, EncodedLabels point, @Nullable ProtobufMessage complex) {
+        int valueBytes = complex == null ? VALUE_BYTES : complex.length();
+        return subject.lengthBytes() + point.lengthBytes() + nestedLength(valueBytes);
     }
 
-    private EncodedLabels point(FamilyValues values, int row, int column) {
+    /** Returns a series' labels besides those of its subject. A histogram is one Metric, without {@code le}. */
+    private EncodedLabels pointLabels(FamilyValues values, int row, int column) {
         return type == Type.HISTOGRAM
                 ? EncodedLabels.NONE
                 : values.point(row, column).protobuf();
     }
 
     /** Returns a Histogram, or a Counter with its exemplar; null for a plain number. */
-    private static @Nullable ProtobufMessage detail(FamilyValues values, int row, int column) {
+    private static @Nullable ProtobufMessage complexValue(FamilyValues values, int row, int column) {
         Exemplar exemplar = values.exemplar(row, column);
         if (exemplar == null) {
             return values.histogram(row);

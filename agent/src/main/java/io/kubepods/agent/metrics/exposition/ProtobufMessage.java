@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /** Builds a short message in protobuf's wire format (protobuf.dev/programming-guides/encoding). */
 final class ProtobufMessage {
-    private static final int VARINT = 0;
+    private static final int VARINT = 0; // this and the next two are wire types
     private static final int FIXED64 = 1;
     private static final int DELIMITED = 2;
     private static final int MAX_VARINT_BYTES = 10;
@@ -15,13 +15,13 @@ final class ProtobufMessage {
     private byte[] bytes = new byte[32];
     private int length;
 
-    /** The length of a nested message with its prefix, in a field from 1 to 15. */
+    /** Returns the bytes of a nested message of this length, with its tag and length. For field numbers 1 to 15. */
     static int nestedLength(int length) {
-        int all = 2 + length;
+        int totalBytes = 2 + length;
         for (int rest = length >>> 7; rest != 0; rest >>>= 7) {
-            all++;
+            totalBytes++;
         }
-        return all;
+        return totalBytes;
     }
 
     ProtobufMessage clear() {
@@ -38,6 +38,7 @@ final class ProtobufMessage {
         return unsigned(field, (value << 1) ^ (value >> 63));
     }
 
+    /** Adds a {@code double}. */
     ProtobufMessage decimal(int field, double value) {
         varint(field << 3 | FIXED64);
         reserve(Double.BYTES);
@@ -64,15 +65,17 @@ final class ProtobufMessage {
         return prefix(field, nested.length).fields(nested);
     }
 
+    /** Adds the other message's fields to this message, without nesting them. */
     ProtobufMessage fields(ProtobufMessage other) {
         return append(other.bytes, other.length);
     }
 
-    /** Begins a nested message of this many bytes. */
+    /** Adds the tag and the length of a string or nested message. Its {@code count} bytes must follow. */
     ProtobufMessage prefix(int field, int count) {
         return varint(field << 3 | DELIMITED).varint(count);
     }
 
+    /** Adds a number without a tag, at seven bits a byte. For example, 300 becomes 0xAC 0x02. */
     ProtobufMessage varint(long value) {
         reserve(MAX_VARINT_BYTES);
         long rest = value;

@@ -13,35 +13,35 @@ import java.util.function.ObjDoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All families of one kind of subject. A subject's labels are built once and kept until its key changes.
+ * Copies the values of all families of one kind of subject, such as containers, into a scrape. A subject's labels are
+ * built once, and cached until its key changes.
  *
  * <p>Used only by the thread that holds the sampler's lock.
  */
 public final class Table<T> {
-    /** All families take their values from this many subjects, and then from the next ones. So a subject stays in the CPU's cache. */
+    /** The size of a batch. All families read one batch of subjects before the next, so it stays in the CPU's cache. */
     private static final int SUBJECTS_AT_ONCE = 16;
 
     private final List<Family<T>> families;
     private final List<FamilyValues.Template> templates;
-    private final List<List<Extra>> extras;
+    private final List<List<Extra>> extras; // the optional files that each family needs
     private final Function<T, Labels> labelsOf;
     private final Function<T, Object> keyOf;
 
-    /** A soft reference, because it holds containers that may be deleted before the next scrape, and there may be no next scrape. */
-    private SoftReference<LabelledSubjects<T>> latest = new SoftReference<>(null);
+    /** The subjects of the last scrape. Held softly, because they may be deleted, and no further scrape may come. */
+    private SoftReference<LabelledSubjects<T>> cachedSubjects = new SoftReference<>(null);
 
     /** A family with a row for each subject. */
     private record Grid<T>(Family<T> family, FamilyValues values) {}
 
-    /** For a few subjects, which all get new labels after a change. */
+    /** Creates a table for a few subjects. It builds all their labels again whenever the list changes. */
     public Table(List<Family<T>> families, Function<T, Labels> labelsOf) {
         this(families, labelsOf, _ -> new Object());
     }
 
-    /** @param keyOf returns equal values only for subjects whose labels, also those of info families, are the same */
+    /** Creates a table that caches labels by key. Equal keys must mean equal labels, including all text labels. */
     public Table(List<Family<T>> families, Function<T, Labels> labelsOf, Function<T, Object> keyOf) {
         this.keyOf = keyOf;
-
         this.families = families;
         this.templates = families.stream().map(FamilyValues.Template::new).toList();
         this.extras = families.stream().map(Family::extras).toList();
@@ -59,7 +59,7 @@ public final class Table<T> {
         return templates.stream().anyMatch(template -> scrape.wants(template.name));
     }
 
-    /** Adds the files that the scrape's families need. */
+    /** Adds to the set the optional files that the wanted families need. */
     public void addExtras(Scrape scrape, Set<Extra> to) {
         for (int i = 0; i < families.size(); i++) {
             if (!extras.get(i).isEmpty() && scrape.wants(templates.get(i).name)) {
@@ -68,21 +68,21 @@ public final class Table<T> {
         }
     }
 
-    /** @param subjects must be a new list if any subject or name has changed */
+    /** Adds the wanted families to the scrape. The list must be a new object if any subject or name has changed. */
     public void collect(List<T> subjects, Scrape scrape) {
-        collect(subjects, null, scrape);
+        collect(subjects, /* exemplars= */ null, scrape);
     }
 
-    /** @param exemplars for counters; null for none */
+    /** Like {@link #collect(List, Scrape)}, and gives the counters these exemplars, unless they are null. */
     @SuppressWarnings("ReferenceEquality") // a changed list is a new object
     public void collect(List<T> subjects, @Nullable Exemplars<T> exemplars, Scrape scrape) {
         if (families.isEmpty()) {
             return;
         }
-        LabelledSubjects<T> labelled = latest.get();
+        LabelledSubjects<T> labelled = cachedSubjects.get();
         if (labelled == null || labelled.source != subjects) {
             labelled = new LabelledSubjects<>(subjects, labelled, labelsOf, keyOf);
-            latest = new SoftReference<>(labelled);
+            cachedSubjects = new SoftReference<>(labelled);
         }
         List<Grid<T>> grids = new ArrayList<>();
         for (int i = 0; i < families.size(); i++) {
@@ -92,10 +92,11 @@ public final class Table<T> {
                 continue;
             }
             if (family.sparse() != null) {
-                sparse(family.sparse(), template, labelled.sorted, labelled.labels(family))
+                sparseValues(family.sparse(), template, labelled.sorted, labelled.labels(family))
                         .addTo(scrape);
             } else {
-                grids.add(new Grid<>(family, new FamilyValues(template, labelled.labels(family), null)));
+                FamilyValues values = new FamilyValues(template, labelled.labels(family), /* sparsePoints= */ null);
+                grids.add(new Grid<>(family, values));
             }
         }
         for (int from = 0; from < labelled.sorted.size(); from += SUBJECTS_AT_ONCE) {
@@ -145,10 +146,10 @@ public final class Table<T> {
         }
     }
 
-    /** Asks for the series twice: first for their labels, which set the size of the result, and then for their values. */
-    private FamilyValues sparse(
+    /** Returns a sparse family's values. A first pass lists the labels, which set the size, and a second the values. */
+    private FamilyValues sparseValues(
             Family.Sparse<T> family, FamilyValues.Template template, List<T> subjects, EncodedLabels[] labels) {
-        List<EncodedLabels> owners = new ArrayList<>(labels.length);
+        List<EncodedLabels> owners = new ArrayList<>(labels.length); // for each series, its subject's labels
         List<EncodedLabels> points = new ArrayList<>(labels.length);
         ObjDoubleConsumer<EncodedLabels> addPoint = (point, _) -> points.add(point);
         for (int i = 0; i < labels.length; i++) {

@@ -21,14 +21,19 @@ final class TextFamily {
         CREATED
     }
 
+    /** The series' name and the notation for one column of {@link FamilyValues}. */
     @SuppressWarnings("ArrayRecordComponent") // columns are not compared
     private record Column(byte[] name, Notation notation) {
         Column(String name, Notation notation) {
             this(name.getBytes(UTF_8), notation);
         }
+
+        boolean isInFormat(boolean isOpenMetrics) {
+            return notation != Notation.CREATED || isOpenMetrics;
+        }
     }
 
-    private final byte[] header;
+    private final byte[] textHeader;
     private final byte[] openMetricsHeader;
     private final Column[] columns;
 
@@ -38,7 +43,7 @@ final class TextFamily {
         boolean isInfo = family.type() == Family.Type.INFO;
         String type = isInfo ? "gauge" : family.type().name().toLowerCase(Locale.ROOT);
         String help = family.help().replace("\\", "\\\\").replace("\n", "\\n");
-        header = ("# HELP " + name + ' ' + help + "\n# TYPE " + name + ' ' + type + '\n').getBytes(UTF_8);
+        textHeader = ("# HELP " + name + ' ' + help + "\n# TYPE " + name + ' ' + type + '\n').getBytes(UTF_8);
         String base = isInfo ? name : metadata.getPrometheusName();
         String unit = metadata.getUnit() == null ? "" : "# UNIT " + base + ' ' + metadata.getUnit() + '\n';
         openMetricsHeader = ("# TYPE " + base + ' ' + type + '\n' + unit + "# HELP " + base + ' '
@@ -56,10 +61,10 @@ final class TextFamily {
     }
 
     void write(FamilyValues values, OutputBuffer buffer, boolean isOpenMetrics) throws IOException {
-        buffer.append(isOpenMetrics ? openMetricsHeader : header);
+        buffer.append(isOpenMetrics ? openMetricsHeader : textHeader);
         for (int row = 0; row < values.rows(); row++) {
             for (int i = 0; i < columns.length; i++) {
-                if (!Double.isNaN(values.value(row, i)) && (columns[i].notation != Notation.CREATED || isOpenMetrics)) {
+                if (!Double.isNaN(values.value(row, i)) && columns[i].isInFormat(isOpenMetrics)) {
                     writeLine(values, row, i, buffer);
                 }
             }
@@ -86,12 +91,13 @@ final class TextFamily {
         buffer.append('\n');
     }
 
+    /** Writes both sets of labels in one pair of braces, if there are any labels, and then a space. */
     private static void writeLabels(EncodedLabels subject, EncodedLabels point, OutputBuffer buffer)
             throws IOException {
-        if (subject.length() + point.length() > 0) {
+        if (subject.lengthBytes() + point.lengthBytes() > 0) {
             buffer.append('{');
             subject.append(buffer, point);
-            buffer.removeLast(1); // a comma
+            buffer.removeLast(1); // the comma after the last label
             buffer.append('}');
         }
         buffer.append(' ');
