@@ -49,24 +49,24 @@ final class AgentFamilies {
                         "1 if the kernel has pressure files (PSI). Without them, waits for CPUs and memory are not measured.");
         all.add("kubepods_agent_reads_total", "file").help("Reads of an interface file, over all cgroups.");
         for (CgroupFile file : CgroupFile.values()) {
-            all.with(file.fileName(), status -> totals(status, file).reads());
+            all.with(file.fileName(), status -> readTotals(status, file).reads());
         }
         all.add("kubepods_agent_read_seconds_total", "file")
                 .help("Time the kernel took to open and read an interface file, over all cgroups.");
         for (CgroupFile file : CgroupFile.values()) {
-            all.with(file.fileName(), status -> totals(status, file).nanos() / 1e9);
+            all.with(file.fileName(), status -> readTotals(status, file).nanos() / 1e9);
         }
         all.add("kubepods_agent_unknown_keys", "file")
                 .help("Highest number of keys in one interface file that this version does not know.");
         for (CgroupFile file : CgroupFile.values()) {
             if (file.hasKeys()) {
-                all.with(file.fileName(), status -> totals(status, file).unknownKeys());
+                all.with(file.fileName(), status -> readTotals(status, file).unknownKeys());
             }
         }
         return all;
     }
 
-    private static CgroupReader.Totals totals(Status status, CgroupFile file) {
+    private static CgroupReader.Totals readTotals(Status status, CgroupFile file) {
         return Objects.requireNonNull(status.files().get(file));
     }
 }

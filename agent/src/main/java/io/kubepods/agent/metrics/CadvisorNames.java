@@ -20,7 +20,7 @@ enum CadvisorNames {
         this.sandboxImage = sandboxImage;
     }
 
-    /** A pod that the API has not named has only ids, as with containerd. */
+    /** Returns the naming of the pod's runtime. A pod that the API does not know has only ids, as with containerd. */
     static CadvisorNames of(PodState pod) {
         Pod named = pod.fromApi();
         if (named == null) {
@@ -35,16 +35,18 @@ enum CadvisorNames {
         return runtimes.contains("docker") ? DOCKER : CONTAINERD;
     }
 
+    /** Returns the label {@code name} of the container instance with this id. */
     String ofContainer(PodState pod, String id, Pod.Container container) {
-        return name(pod, id, container.name(), Math.max(0, container.restarts() - (container.current() ? 0 : 1)));
+        int attempt = Math.max(0, container.restarts() - (container.current() ? 0 : 1));
+        return name(pod, id, container.name(), attempt);
     }
 
-    /** The API does not say how often a sandbox was created, so each counts as the first. */
+    /** Returns a sandbox's label {@code name}. The API does not count sandboxes, so each counts as the pod's first. */
     String ofSandbox(PodState pod, String id) {
-        return name(pod, id, sandboxContainer, 0);
+        return name(pod, id, sandboxContainer, /* attempt= */ 0);
     }
 
-    /** As makeContainerName of CRI-O and of cri-dockerd. */
+    /** Returns the id for containerd. Otherwise builds the name as makeContainerName of CRI-O and cri-dockerd does. */
     private String name(PodState pod, String id, String container, int attempt) {
         return this == CONTAINERD
                 ? id

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * One cgroup with the labels that cAdvisor in the kubelet gives it: the root, a system service, a slice, a pod, a sandbox or a container.
  * All six labels are always present. They are empty where they do not apply: a pod has no container and no image.
  *
- * @param container only for containers and sandboxes
- * @param root the node, only for the root cgroup
+ * @param container null unless the cgroup is a container or a sandbox
+ * @param root the node if this is the root cgroup; otherwise null
  */
 record CadvisorRow(
         Labels labels,
@@ -29,21 +29,22 @@ record CadvisorRow(
         @Nullable NodeState root) {
 
     static CadvisorRow of(NodeState node) {
-        return new CadvisorRow(labels("/", "", "", "", "", ""), node.memory().root(), null, node);
+        return new CadvisorRow(cgroupLabels("/"), node.memory().root(), /* container= */ null, node);
     }
 
-    /** @param cgroup a slice or a system service */
+    /** Returns the row of a slice or a system service. */
     static CadvisorRow of(Cgroup cgroup) {
-        return new CadvisorRow(labels(cgroup.path(), "", "", "", "", ""), cgroup, null, null);
+        return new CadvisorRow(cgroupLabels(cgroup.path()), cgroup, /* container= */ null, /* root= */ null);
     }
 
     static CadvisorRow of(PodState pod, Cgroup cgroup) {
-        return new CadvisorRow(labels(cgroup.path(), "", "", pod.namespace(), name(pod), ""), cgroup, null, null);
+        Labels labels = labels(cgroup.path(), "", "", pod.namespace(), podName(pod), "");
+        return new CadvisorRow(labels, cgroup, /* container= */ null, /* root= */ null);
     }
 
     static CadvisorRow ofSandbox(ContainerState sandbox) {
-        return new CadvisorRow(
-                sandboxLabels(sandbox.pod(), sandbox.cgroup(), sandbox.id()), sandbox.cgroup(), sandbox, null);
+        Labels labels = sandboxLabels(sandbox.pod(), sandbox.cgroup(), sandbox.id());
+        return new CadvisorRow(labels, sandbox.cgroup(), sandbox, /* root= */ null);
     }
 
     static CadvisorRow of(ContainerState container) {
@@ -51,18 +52,18 @@ record CadvisorRow(
         PodState pod = container.pod();
         Pod.Container named = container.container();
         Labels labels = named == null
-                ? labels(cgroup.path(), container.id(), "", pod.namespace(), name(pod), "")
+                ? labels(cgroup.path(), container.id(), "", pod.namespace(), podName(pod), "")
                 : labels(
                         cgroup.path(),
                         CadvisorNames.of(pod).ofContainer(pod, container.id(), named),
                         named.image(),
                         pod.namespace(),
-                        name(pod),
+                        podName(pod),
                         named.name());
-        return new CadvisorRow(labels, cgroup, container, null);
+        return new CadvisorRow(labels, cgroup, container, /* root= */ null);
     }
 
-    /** The labels of a pod's network interfaces: those of its sandbox, even if CRI-O runs none. */
+    /** Returns the labels of a pod's interfaces: the sandbox's, even if CRI-O runs none, or else the pod's. */
     static Labels networkLabels(PodState pod, @Nullable ContainerState sandbox) {
         if (sandbox != null) {
             return ofSandbox(sandbox).labels();
@@ -80,8 +81,13 @@ record CadvisorRow(
                 names.ofSandbox(pod, id),
                 names.sandboxImage,
                 pod.namespace(),
-                name(pod),
+                podName(pod),
                 names.sandboxContainer);
+    }
+
+    /** Returns the labels of a cgroup outside any pod. Only {@code id} has a value. */
+    static Labels cgroupLabels(String path) {
+        return labels(path, "", "", "", "", "");
     }
 
     static Labels labels(String id, String name, String image, String namespace, String pod, String container) {
@@ -89,8 +95,8 @@ record CadvisorRow(
                 "container", container, "id", id, "image", image, "name", name, "namespace", namespace, "pod", pod);
     }
 
-    /** Empty for a pod whose name is unknown, as in the kubelet. */
-    private static String name(PodState pod) {
+    /** Returns the pod's name; "" if it is unknown, as in the kubelet. */
+    private static String podName(PodState pod) {
         return pod.fromApi() == null ? "" : pod.name();
     }
 
@@ -102,13 +108,14 @@ record CadvisorRow(
         return container == null ? sample().cpuMax() : container.cpuMax();
     }
 
+    /** Returns one of the counters of the CPU quota in cpu.stat. */
     long throttling(CpuStat key) {
         return container == null
                 ? sample().cpuStat(key)
                 : container.throttling().counter(key);
     }
 
-    /** The root's limits of memory and swap are what the machine has. */
+    /** Returns the limit in this file. The root cgroup's limits of memory and swap are what the machine has. */
     long limit(CgroupFile file) {
         if (root != null && (file == CgroupFile.MEMORY_MAX || file == CgroupFile.MEMORY_SWAP_MAX)) {
             return file == CgroupFile.MEMORY_MAX
@@ -118,6 +125,7 @@ record CadvisorRow(
         return container == null ? sample().single(file) : container.limit(file);
     }
 
+    /** Returns the memory usage in bytes. */
     long usage() {
         return root == null
                 ? sample().single(CgroupFile.MEMORY_CURRENT)
@@ -134,7 +142,7 @@ record CadvisorRow(
         return sample().workingSet(usage());
     }
 
-    /** Seconds since 1970. For a container, its start in the pod's status; for other cgroups, their creation. */
+    /** Returns seconds since 1970: a container's start in the pod's status if known, or else the cgroup's creation. */
     double startTime() {
         Pod.Container named = container == null ? null : container.container();
         Instant started = named == null ? null : named.startedAt();

@@ -27,8 +27,9 @@ import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * Metric families that containers, pods and slices have in common, under their own names. {@code SUBJECT} in a help text stands for the
- * subject. A comment has the full names of each family, so that a search finds it.
+ * Builds the families that containers, pods and slices have in common, each with its own prefix. A method such as
+ * {@link #cpuTime()} adds the families that the comments in it name in full, so that a search finds them.
+ * {@code SUBJECT} in a help text is replaced by a noun such as "the pod".
  */
 final class CgroupFamilies<T> extends Families<T> {
     static final String POD_SPEC = "the pod's spec in two scrapes in a row";
@@ -43,9 +44,8 @@ final class CgroupFamilies<T> extends Families<T> {
     private final Function<T, Cgroup> cgroup;
 
     /**
-     * @param prefix of the subject's metric names: {@code kubepods_pod_}
-     * @param subject the noun for the help texts: {@code the pod}
-     * @param cgroup the cgroup whose counters include its descendants
+     * Creates a builder for a prefix such as {@code kubepods_pod_}, and a noun for help texts such as "the pod". The
+     * counters of the subject's {@code cgroup} include its descendants.
      */
     CgroupFamilies(String prefix, String subject, Function<T, Cgroup> cgroup) {
         this.prefix = prefix;
@@ -63,8 +63,8 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     /**
-     * @param files the files that the kubelet or runtime writes for the subject
-     * @param spec what the file is compared with, and how long a difference must last
+     * Adds the family that shows whether the {@code files}, which the kubelet or runtime writes, differ from the spec.
+     * For the help text, {@code spec} says what a file is compared with, and how long a difference must last.
      */
     void drift(Function<T, Audit> audit, Collection<EnforcedFile> files, String spec) {
         // kubepods_container_drift, kubepods_pod_drift, kubepods_slice_drift
@@ -73,11 +73,11 @@ final class CgroupFamilies<T> extends Families<T> {
                 .help("1 if a kernel file of SUBJECT does not match " + spec
                         + ", 0 if it matches or a resize is in progress. No series if the result is not known.");
         for (EnforcedFile file : files) {
-            with(file.fileName(), state -> drift(audit.apply(state).verdict(file)));
+            with(file.fileName(), state -> driftValue(audit.apply(state).verdict(file)));
         }
     }
 
-    private static double drift(Audit.Verdict verdict) {
+    private static double driftValue(Audit.Verdict verdict) {
         return switch (verdict) {
             case DRIFT -> 1;
             case AS_ASKED, RESIZING -> 0;
@@ -100,18 +100,19 @@ final class CgroupFamilies<T> extends Families<T> {
                         + key.name().toLowerCase(Locale.ROOT) + ").");
     }
 
-    /** Returns the value, or NaN (no series) without a quota. */
+    /** Returns a function that gives the value, or NaN (no series) for a subject without a CPU quota. */
     static <T> ToDoubleFunction<T> ifLimited(Function<T, CpuMax> limit, ToDoubleFunction<T> value) {
         return state -> limit.apply(state).hasQuota() ? value.applyAsDouble(state) : Double.NaN;
     }
 
-    /** Returns a counter of cpu.stat in periods or seconds. */
+    /** Returns the function for a counter of cpu.stat, in periods or seconds. It gives NaN without a CPU quota. */
     static <T> ToDoubleFunction<T> counter(
             Function<T, CpuMax> limit, ToLongBiFunction<T, CpuStat> cpuStat, CpuStat key) {
-        double unit = key.name().endsWith("_USEC") ? MICROS_PER_SECOND : 1;
-        return ifLimited(limit, state -> MetricUnits.of(cpuStat.applyAsLong(state, key)) / unit);
+        double divisor = key.name().endsWith("_USEC") ? MICROS_PER_SECOND : 1;
+        return ifLimited(limit, state -> MetricUnits.of(cpuStat.applyAsLong(state, key)) / divisor);
     }
 
+    /** Adds the counters of the CPU quota, and the length of its period. */
     void quota(Function<T, CpuMax> limit, ToLongBiFunction<T, CpuStat> cpuStat) {
         // kubepods_container_cpu_periods_total, kubepods_pod_cpu_periods_total
         add(prefix + "cpu_periods_total", counter(limit, cpuStat, CpuStat.NR_PERIODS))
@@ -142,10 +143,10 @@ final class CgroupFamilies<T> extends Families<T> {
     }
 
     /**
-     * The length of pauses in the last minute, and the histogram of ratios.
+     * Adds the average wait of a throttled period in the last minute, and the histogram of throttle ratios.
      *
-     * @param limit the subject's own limit; without it there are no ratios of periods
-     * @param anyLimit the limit of the subject or any ancestor; without it nothing can be throttled
+     * @param limit the subject's own limit; without one, the histogram has no series
+     * @param anyLimit the limit of the subject or any ancestor; NaN if there is none, so nothing can be throttled
      * @param whose the quotas that throttle the subject, for the help text
      */
     void throttle(
@@ -178,7 +179,7 @@ final class CgroupFamilies<T> extends Families<T> {
                 .help("CPU weight of SUBJECT relative to its siblings when CPUs are busy, 1 to 10000 (cpu.weight).");
     }
 
-    /** The value of a file with a single number. {@code max} gives no series. */
+    /** Adds a family for a file that holds a single number. The value {@code max} gives no series. */
     Families<T> single(String name, CgroupFile file) {
         return add(name, state -> MetricUnits.limit(sample(state).single(file)));
     }
@@ -187,7 +188,7 @@ final class CgroupFamilies<T> extends Families<T> {
         pressure(Map.of());
     }
 
-    /** @param extras by resource, for the files that not every scrape reads */
+    /** Adds the pressure counters. {@code extras} has, by resource, the files that not every scrape reads. */
     void pressure(Map<String, Extra> extras) {
         // kubepods_container_pressure_waiting_seconds_total, kubepods_pod_pressure_waiting_seconds_total,
         // kubepods_slice_pressure_waiting_seconds_total
@@ -216,7 +217,7 @@ final class CgroupFamilies<T> extends Families<T> {
         memoryUsage(_ -> true);
     }
 
-    /** @param holdsMemory false if the subject's memory is charged to another cgroup */
+    /** Adds usage and working set. {@code holdsMemory} is false if a subject's memory is charged to another cgroup. */
     void memoryUsage(Predicate<T> holdsMemory) {
         // kubepods_container_memory_usage_bytes, kubepods_pod_memory_usage_bytes, kubepods_slice_memory_usage_bytes
         amount(
@@ -246,20 +247,20 @@ final class CgroupFamilies<T> extends Families<T> {
                 .help("Memory usage above which the kernel slows SUBJECT and reclaims its memory (memory.high).");
     }
 
-    /** @param local the events at the limits of the subject itself */
+    /** Adds the counters of memory events. {@code local} gives those at the limits of the subject itself. */
     void memoryEvents(ToLongBiFunction<T, MemoryEvents> local) {
         // kubepods_container_memory_events_total, kubepods_pod_memory_events_total, kubepods_slice_memory_events_total
-        events(prefix + "memory_events_total", (state, key) -> sample(state).memoryEvents(key))
+        addEvents(prefix + "memory_events_total", (state, key) -> sample(state).memoryEvents(key))
                 .help("Memory events of SUBJECT and its child cgroups, including deleted ones: max = reclaim at a"
                         + " limit, oom = reclaim failed at a limit, oom_kill = processes killed (memory.events).");
         // kubepods_container_memory_local_events_total, kubepods_pod_memory_local_events_total,
         // kubepods_slice_memory_local_events_total
-        events(prefix + "memory_local_events_total", local)
+        addEvents(prefix + "memory_local_events_total", local)
                 .help("Memory events at the limits of SUBJECT itself. oom_kill counts processes killed directly in its"
                         + " cgroup, whichever limit was hit (memory.events.local).");
     }
 
-    private Families<T> events(String name, ToLongBiFunction<T, MemoryEvents> events) {
+    private Families<T> addEvents(String name, ToLongBiFunction<T, MemoryEvents> events) {
         add(name, "event").group(MetricGroup.MEMORY_EVENTS);
         for (MemoryEvents key : EnumSet.range(MemoryEvents.LOW, MemoryEvents.OOM_GROUP_KILL)) {
             with(key.name().toLowerCase(Locale.ROOT), state -> MetricUnits.of(events.applyAsLong(state, key)));

@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by the thread that holds the sampler's lock.
  */
 final class DiskFamilies {
+    /** A disk's labels: only its name, and its name and numbers with the operation Read or Write. */
     private record Disk(EncodedLabels device, EncodedLabels read, EncodedLabels write) {}
 
-    /** One series of each disk. */
+    /** One series of each disk: the counter of io.stat, and which of the disk's labels it has. */
     private record Column(IoStat.Key key, Function<Disk, EncodedLabels> labels) {}
 
     private Map<Integer, String> names = Map.of();
@@ -37,7 +38,7 @@ final class DiskFamilies {
     /** The labels of each device; null until a cgroup uses it. */
     private @Nullable Disk[] disks = {};
 
-    /** Call before each scrape. */
+    /** Sets the disks' names by device number. Call before each scrape. */
     void update(Map<Integer, String> diskNames) {
         if (!names.equals(diskNames)) {
             names = diskNames;
@@ -64,15 +65,16 @@ final class DiskFamilies {
         return all.sparse(name, List.of("device"), series(new Column(key, Disk::device)));
     }
 
+    /** Returns a function that lists these columns for each named disk in a cgroup's io.stat. */
     private Family.Sparse<CadvisorRow> series(Column... columns) {
         return (row, each) -> {
             IoStat stat = row.sample().ioStat();
-            boolean isOfPods = row.cgroup().role() != CgroupName.Role.OUTSIDE;
+            boolean isInKubepods = row.cgroup().role() != CgroupName.Role.OUTSIDE;
             for (int i = 0; i < stat.size(); i++) {
                 int index = Arrays.binarySearch(devices, stat.device(i));
-                if (index >= 0 && (isOfPods || !isOnlyForPods(stat.device(i)))) {
+                if (index >= 0 && (isInKubepods || !isOnlyForPods(stat.device(i)))) {
                     for (Column column : columns) {
-                        each.accept(column.labels.apply(disk(index)), MetricUnits.of(stat.value(i, column.key)));
+                        each.accept(column.labels.apply(labelsOf(index)), MetricUnits.of(stat.value(i, column.key)));
                     }
                 }
             }
@@ -80,15 +82,15 @@ final class DiskFamilies {
     }
 
     /**
-     * RAM disks, loop devices and CD drives (Documentation/admin-guide/devices.txt). They may be volumes of pods. Elsewhere they are left
-     * out, because each snap package has a loop device.
+     * Returns true for RAM disks, loop devices and CD drives (Documentation/admin-guide/devices.txt). They may be
+     * volumes of pods. Cgroups outside kubepods have no series for them, because each snap package has a loop device.
      */
     private static boolean isOnlyForPods(int device) {
         int major = IoStat.major(device);
         return major == 1 || major == 7 || major == 11;
     }
 
-    private Disk disk(int index) {
+    private Disk labelsOf(int index) {
         Disk disk = disks[index];
         if (disk == null) {
             int device = devices[index];

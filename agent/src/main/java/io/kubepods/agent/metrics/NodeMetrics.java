@@ -7,7 +7,7 @@ import io.kubepods.sampler.NodeSampler;
 import io.kubepods.diagnosis.wiring.Diagnostics;
 import java.util.Set;
 
-/** The metrics of one sample of the node: first the kernel's numbers, and then the verdicts. */
+/** Collects one sample of the node: first the kernel's numbers, and then the advice, problems and alerts. */
 public final class NodeMetrics implements MetricSource {
     private final NodeSampler sampler;
     private final KernelMetrics kernel;
@@ -18,10 +18,10 @@ public final class NodeMetrics implements MetricSource {
     }
 
     public NodeMetrics(Diagnostics diagnostics, MetricSettings settings) {
-        this(diagnostics, settings, true);
+        this(diagnostics, settings, /* namesProcesses= */ true);
     }
 
-    /** @param namesProcesses false to leave out exemplars, which name killed processes */
+    /** Creates the source. If {@code namesProcesses} is false, there are no exemplars, which name killed processes. */
     public NodeMetrics(Diagnostics diagnostics, MetricSettings settings, boolean namesProcesses) {
         sampler = diagnostics.sampler();
         kernel = new KernelMetrics(sampler, settings, namesProcesses);

@@ -22,7 +22,7 @@ final class OomExemplars {
 
     private final Map<Key, Exemplar> newest = new HashMap<>();
 
-    /** @param incidents newest first */
+    /** Keeps the first incident with a known victim for each series, so the list must have the newest first. */
     OomExemplars(List<OomIncident> incidents) {
         for (OomIncident incident : incidents) {
             OomKill victim = incident.victim();
@@ -49,6 +49,7 @@ final class OomExemplars {
         return newest.isEmpty();
     }
 
+    /** Returns the exemplar of this series; null if it has none. */
     @Nullable
     Exemplar of(ScrapedOoms.Key series) {
         return newest.get(new Key(series.namespace(), series.pod(), series.container(), series.cause()));

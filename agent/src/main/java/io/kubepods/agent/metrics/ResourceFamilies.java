@@ -60,10 +60,7 @@ final class ResourceFamilies {
         }
     }
 
-    /**
-     * @param limits of the spec, for a container that does not run
-     * @param running null if the container has no cgroup
-     */
+    /** One container. If it has no cgroup, {@code running} is null, and {@code limits} are those to export. */
     record Row(
             Name name,
             Quantities requests,
@@ -88,16 +85,18 @@ final class ResourceFamilies {
         }
     }
 
+    /** A container with a cgroup. A flag is true if that limit is not the container's own, and so gets no series. */
     private record Running(ContainerState container, boolean hasPodsCpuLimit, boolean hasPodsMemoryLimit) {}
 
+    /** The rows of one pod, which are valid while the pod has this revision. */
     private record PodRows(int revision, List<Row> rows) {}
 
     private record Rows(List<PodState> shownPods, Map<PodState, PodRows> byPod, List<Row> all) {}
 
     private final Table<Row> table;
 
-    /** A soft reference, because the containers may be deleted before the next scrape. */
-    private SoftReference<Rows> latest = new SoftReference<>(null);
+    /** The rows of the last scrape. Held softly, because the containers may be deleted before the next scrape. */
+    private SoftReference<Rows> cachedRows = new SoftReference<>(null);
 
     ResourceFamilies(MetricSettings settings) {
         table = settings.table(ALL, row -> row.name.labels(), Row::name);
@@ -108,30 +107,34 @@ final class ResourceFamilies {
         if (!table.isWanted(scrape)) {
             return;
         }
-        Rows rows = latest.get();
+        Rows rows = cachedRows.get();
         if (rows == null || rows.shownPods != model.shownPods()) {
-            rows = rows(model, rows == null ? Map.of() : rows.byPod);
-            latest = new SoftReference<>(rows);
+            rows = allRows(model, rows == null ? Map.of() : rows.byPod);
+            cachedRows = new SoftReference<>(rows);
         }
         table.collect(rows.all, scrape);
     }
 
-    /** Two pods can have one name. The table then takes the later row, which is the newer pod's. */
-    private static Rows rows(NodeModel model, Map<PodState, PodRows> before) {
+    /**
+     * Returns the rows of all pods, and reuses those of unchanged pods. If two pods have one name, the table takes the
+     * later row, which is the newer pod's.
+     */
+    private static Rows allRows(NodeModel model, Map<PodState, PodRows> previous) {
         Map<PodState, PodRows> byPod = new HashMap<>();
         List<Row> all = new ArrayList<>();
         for (PodState pod : model.pods()) {
-            PodRows known = before.get(pod);
-            PodRows rows = known != null && known.revision == pod.revision()
-                    ? known
-                    : new PodRows(pod.revision(), rows(pod, model.shownContainersOf(pod)));
+            PodRows cached = previous.get(pod);
+            PodRows rows = cached != null && cached.revision == pod.revision()
+                    ? cached
+                    : new PodRows(pod.revision(), rowsOf(pod, model.shownContainersOf(pod)));
             byPod.put(pod, rows);
             all.addAll(rows.rows);
         }
         return new Rows(model.shownPods(), byPod, all);
     }
 
-    private static List<Row> rows(PodState pod, List<ContainerState> running) {
+    /** Returns the rows of a pod's containers: from the cgroup for a running one, and from the spec for the others. */
+    private static List<Row> rowsOf(PodState pod, List<ContainerState> running) {
         PodSpec spec = pod.spec();
         Map<String, Row> rows = new HashMap<>();
         if (pod.isShown() && spec.isKnown()) {
@@ -147,17 +150,17 @@ final class ResourceFamilies {
                                     new Name(pod, each.name()),
                                     each.requests(),
                                     omitsStoppedLimits ? Quantities.NONE : each.limits(),
-                                    null)));
+                                    /* running= */ null)));
         }
         for (ContainerState container : running) {
             String name = container.name();
-            Row stopped = rows.get(name);
+            Row fromSpec = rows.get(name);
             Running state = new Running(container, spec.inheritsCpuLimit(name), !spec.hasOwnMemoryLimit(name));
             rows.put(
                     name,
                     new Row(
                             new Name(pod, name),
-                            stopped == null ? Quantities.NONE : stopped.requests,
+                            fromSpec == null ? Quantities.NONE : fromSpec.requests,
                             Quantities.NONE,
                             state));
         }
