@@ -16,14 +16,14 @@ public interface Authenticator {
      * @param authorization the header Authorization; "" without one
      */
     record Credentials(String path, String authorization) {
-        /** Returns what follows a scheme such as {@code Basic}; "" if the header has another one. */
+        /** Returns the header's text after a scheme such as {@code Basic}; "" if the header has another scheme. */
         public String after(String scheme) {
             return authorization.regionMatches(true, 0, scheme + " ", 0, scheme.length() + 1)
                     ? authorization.substring(scheme.length()).strip()
                     : "";
         }
 
-        /** A hash for caches, so that no password or token stays in memory. */
+        /** Returns a SHA-256 hash as a key for caches, so that no password or token stays in memory. */
         public String digest() {
             try {
                 byte[] bytes = (path + '\n' + authorization).getBytes(UTF_8);
@@ -35,12 +35,12 @@ public interface Authenticator {
         }
     }
 
-    /** @param refusal null if the request is allowed */
+    /** The result of a check. {@code refusal} is the error response, or null if the request is allowed. */
     record Decision(@Nullable Response refusal) {
         public static final Decision GRANTED = new Decision(null);
     }
 
-    /** Returns a cached decision, or null. Runs on the server's loop and must not block. */
+    /** Returns the decision if it needs no slow check; otherwise null. Runs on the event loop and must not block. */
     @Nullable
     Decision cached(Credentials credentials);
 

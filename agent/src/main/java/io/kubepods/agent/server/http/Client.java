@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sender of a request, as far as the server's limits distinguish senders. Only the connection counts, because headers can be forged.
  *
- * @param isScrape true if it asks for metrics
+ * @param isScrape true if the request asks for metrics
  */
 record Client(InetAddress address, boolean isScrape) {
     private static final InetAddress UNKNOWN = new InetSocketAddress(0).getAddress();
 
-    /** Not all of 127.0.0.0/8, because Istio's sidecar forwards the requests of other pods from 127.0.0.6. */
+    /** The loopback addresses. Not all of 127.0.0.0/8: Istio's sidecar forwards other pods' requests from 127.0.0.6. */
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "0:0:0:0:0:0:0:1");
 
     static InetAddress addressOf(Channel channel) {
@@ -28,12 +28,12 @@ record Client(InetAddress address, boolean isScrape) {
     }
 
     /** True for 127.0.0.1 and ::1. The port forwarding of containerd and CRI-O connects to localhost, inside the pod. */
-    static boolean isLoopback(@Nullable SocketAddress end) {
-        return end instanceof InetSocketAddress socket
+    static boolean isLoopback(@Nullable SocketAddress endpoint) {
+        return endpoint instanceof InetSocketAddress socket
                 && LOOPBACK.contains(socket.getAddress().getHostAddress().replaceFirst("%.*", ""));
     }
 
-    /** Returns the first connection of the address that has most of them. */
+    /** Finds the address with the most of these connections, and returns its first one. In a tie, the earlier wins. */
     static Optional<Channel> firstOfBusiest(List<Channel> channels) {
         Map<InetAddress, Long> counts =
                 channels.stream().collect(Collectors.groupingBy(Client::addressOf, Collectors.counting()));

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection: receives requests, sends the responses one after the other, and ends. Runs on the loop.
+ * One connection: receives requests, sends the responses one after the other, and ends. Runs on the event loop.
  *
  * <p>Nothing is read while a response is pending. Requests that the client had already sent, at most one read of the socket, are
  * answered in order.
@@ -36,26 +36,26 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
     /** The time that clients have to close their side when the server shuts down. */
-    private static final Duration LAST_LINGER = Duration.ofMillis(500);
+    private static final Duration SHUTDOWN_LINGER = Duration.ofMillis(500);
 
     private enum Phase {
-        IDLE,
-        RECEIVING,
-        ANSWERING,
-        WRITING,
-        LINGERING
+        IDLE, // no request has begun
+        RECEIVING, // a part of a request has arrived
+        ANSWERING, // the server authorizes the request and builds the response
+        WRITING, // the response is being sent
+        LINGERING // closed for writing, until the client closes its side
     }
 
     private final Connections connections;
     private final @Nullable SslContext tls;
     private final ServerLimits limits;
 
-    private final Queue<IncomingRequest> received = new ArrayDeque<>();
-    private @Nullable HttpRequest receiving;
-    private boolean isHead;
+    private final Queue<IncomingRequest> received = new ArrayDeque<>(); // not answered yet
+    private @Nullable HttpRequest incompleteHead; // of the request that is still arriving
+    private boolean isHead; // true if that request's method was HEAD
     private long bodyBytes;
     private Phase phase = Phase.IDLE;
-    private @Nullable Future<?> deadline;
+    private @Nullable Future<?> deadline; // closes the connection if the phase lasts too long
 
     Connection(Connections connections, @Nullable SslContext tls) {
         this.connections = connections;
@@ -65,7 +65,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        enter(ctx, Phase.IDLE);
+        enterPhase(ctx, Phase.IDLE);
     }
 
     @Override
@@ -83,15 +83,15 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         if (message instanceof HttpRequest head) {
-            receiving = head;
+            incompleteHead = head;
             bodyBytes = 0;
             isHead = head.method().equals(HttpMethod.HEAD);
             if (isHead) {
-                // Both get the same headers and compressed length.
+                // HEAD must get the same headers and compressed length as GET.
                 head.setMethod(HttpMethod.GET);
             }
         }
-        HttpRequest head = receiving;
+        HttpRequest head = incompleteHead;
         if (head == null) {
             return;
         }
@@ -100,7 +100,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         }
         Response refusal = IncomingRequest.refusal(message, head, bodyBytes, limits);
         if (refusal != null || message instanceof LastHttpContent) {
-            receiving = null;
+            incompleteHead = null;
             received.add(new IncomingRequest(head, isHead, refusal));
             ctx.channel().config().setAutoRead(false);
             if (phase == Phase.IDLE || phase == Phase.RECEIVING) {
@@ -113,14 +113,15 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     public void channelReadComplete(ChannelHandlerContext ctx) {
         // A complete request has changed the phase by now, so these bytes are the beginning of one.
         if (phase == Phase.IDLE) {
-            enter(ctx, Phase.RECEIVING);
+            enterPhase(ctx, Phase.RECEIVING);
         }
     }
 
+    /** Answers the next received request. Without one, reads on. If the server is closing, ends the connection. */
     private void answerNext(ChannelHandlerContext ctx) {
         IncomingRequest next = connections.isClosing ? null : received.poll();
         if (next != null) {
-            enter(ctx, Phase.ANSWERING);
+            enterPhase(ctx, Phase.ANSWERING);
             if (next.refusal() != null) {
                 send(ctx, EncodedResponse.ofLine(next.refusal(), ctx.alloc()), next);
             } else {
@@ -129,7 +130,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         } else if (connections.isClosing) {
             linger(ctx);
         } else {
-            enter(ctx, receiving == null ? Phase.IDLE : Phase.RECEIVING);
+            enterPhase(ctx, incompleteHead == null ? Phase.IDLE : Phase.RECEIVING);
             ctx.channel().config().setAutoRead(true);
         }
     }
@@ -142,6 +143,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
+    /** Writes and releases the response. Afterwards, answers the next request or ends the connection. */
     @SuppressWarnings("ReferenceEquality") // reloaded TLS settings are another object
     private void send(ChannelHandlerContext ctx, EncodedResponse encoded, IncomingRequest request) {
         if (!ctx.channel().isActive()) {
@@ -152,13 +154,13 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         Object body = request.isHead() ? LastHttpContent.EMPTY_LAST_CONTENT : encoded.newBody();
         encoded.release();
         HttpRequest head = request.head();
-        boolean isKept = request.refusal() == null
+        boolean isKeptAlive = request.refusal() == null
                 && HttpUtil.isKeepAlive(head)
                 && tls == connections.security.tls()
                 && !connections.isClosing;
         connections.security.headers().forEach(response.headers()::set);
-        HttpUtil.setKeepAlive(response.headers(), head.protocolVersion(), isKept);
-        enter(ctx, Phase.WRITING);
+        HttpUtil.setKeepAlive(response.headers(), head.protocolVersion(), isKeptAlive);
+        enterPhase(ctx, Phase.WRITING);
         connections.beginWrite(ctx.channel(), encoded);
         ctx.write(response);
         ctx.writeAndFlush(body).addListener((ChannelFutureListener) written -> {
@@ -166,7 +168,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
             if (!written.isSuccess()) {
                 LOG.debug("{} did not receive its response", ctx.channel(), written.cause());
                 ctx.close();
-            } else if (isKept) {
+            } else if (isKeptAlive) {
                 answerNext(ctx);
             } else {
                 linger(ctx);
@@ -174,9 +176,10 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         });
     }
 
+    /** Closes the connection for writing, and discards what the client still sends. */
     private void linger(ChannelHandlerContext ctx) {
         received.clear();
-        enter(ctx, Phase.LINGERING);
+        enterPhase(ctx, Phase.LINGERING);
         SslHandler ssl = ctx.pipeline().get(SslHandler.class);
         SocketChannel channel = (SocketChannel) ctx.channel();
         if (ssl == null) {
@@ -187,7 +190,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         channel.config().setAutoRead(true);
     }
 
-    private void enter(ChannelHandlerContext ctx, Phase next) {
+    /** Sets the phase and its deadline, and records whether the connection waits for the client. */
+    private void enterPhase(ChannelHandlerContext ctx, Phase next) {
         phase = next;
         if (next == Phase.ANSWERING) {
             connections.waiting.remove(ctx.channel());
@@ -197,21 +201,21 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         if (deadline != null) {
             deadline.cancel(false);
         }
-        Duration limit = limitOf(next);
-        deadline = limit == null ? null : limits.deadlines.end(ctx.executor(), limit, ctx::close);
+        Duration timeout = timeoutOf(next);
+        deadline = timeout == null ? null : limits.deadlines.end(ctx.executor(), timeout, ctx::close);
     }
 
-    private @Nullable Duration limitOf(Phase phase) {
+    private @Nullable Duration timeoutOf(Phase phase) {
         return switch (phase) {
             case IDLE -> limits.idle;
             case RECEIVING -> limits.receive;
             case ANSWERING -> null; // the client waits for the worker, whose queue is bounded
             case WRITING -> limits.write;
-            case LINGERING -> connections.isClosing ? LAST_LINGER : limits.linger;
+            case LINGERING -> connections.isClosing ? SHUTDOWN_LINGER : limits.linger;
         };
     }
 
-    /** Errors here come from the client: it has closed the connection, or does not send HTTP. */
+    /** Closes the connection. Errors here come from the client: it has disconnected, or does not send HTTP. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         LOG.debug("{} is closed", ctx.channel(), cause);

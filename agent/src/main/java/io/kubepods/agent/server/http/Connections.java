@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * All open connections, and the handlers of each. Used by the loop, except {@link #open}.
+ * All open connections, and the handlers of each. Used by the event loop, except {@link #open}.
  *
  * <p>If connections or memory are short, the address with the most connections loses its oldest one. Connections that receive a scrape
  * go last. So idle and slow clients cannot keep others out. A new connection is refused only if all open ones wait for the server.
@@ -31,7 +31,7 @@ final class Connections extends ChannelInitializer<SocketChannel> {
     final RequestAuthorizer authorizer;
     final ServerSecurity security;
     final ServerLimits limits;
-    /** May be used from any thread. */
+    /** All open connections. May be used from any thread. */
     final ChannelGroup open;
 
     /** Connections that wait for the client, to send a request or to read a response. The oldest is first. */
@@ -40,7 +40,7 @@ final class Connections extends ChannelInitializer<SocketChannel> {
     /** Connections that are receiving their response, the oldest first. */
     private final Map<Channel, EncodedResponse> writes = new LinkedHashMap<>();
 
-    /** The memory of all these responses. */
+    /** The memory of the responses in {@link #writes}. A shared response counts once. */
     private long pendingBytes;
 
     /** True if each connection must end after its current response. */
@@ -55,7 +55,7 @@ final class Connections extends ChannelInitializer<SocketChannel> {
 
     @Override
     protected void initChannel(SocketChannel channel) {
-        if (open.size() >= limits.connections && !replaceOne()) {
+        if (open.size() >= limits.connections && !dropWaitingConnection()) {
             channel.close();
             return;
         }
@@ -73,11 +73,12 @@ final class Connections extends ChannelInitializer<SocketChannel> {
         channel.pipeline().addLast(new HttpServerCodec(config), new ChunkedWriteHandler(), new Connection(this, tls));
     }
 
-    private boolean replaceOne() {
-        return dropOne(waiting.stream().sorted(Comparator.comparing(this::receivesScrape)));
+    /** Closes one connection that waits for its client, to make room for a new one. Returns false if none waits. */
+    private boolean dropWaitingConnection() {
+        return dropOneOf(waiting.stream().sorted(Comparator.comparing(this::receivesScrape)));
     }
 
-    /** Call before a response is sent. If all pending responses need too much memory, other clients lose theirs. */
+    /** Counts a response's memory before it is sent. If all responses need too much, closes other connections. */
     void beginWrite(Channel channel, EncodedResponse response) {
         writes.put(channel, response);
         if (response.share()) {
@@ -89,10 +90,11 @@ final class Connections extends ChannelInitializer<SocketChannel> {
         }
     }
 
-    private void freeMemory(Predicate<Channel> mayLose) {
+    /** Closes matching connections until the responses fit into their memory limit, or none matches. */
+    private void freeMemory(Predicate<Channel> mayDrop) {
         while (pendingBytes > limits.underWayBytes
-                && dropOne(writes.keySet().stream().filter(mayLose))) {
-            // dropOne() has freed a response
+                && dropOneOf(writes.keySet().stream().filter(mayDrop))) {
+            // dropOneOf() has freed a response
         }
     }
 
@@ -101,7 +103,7 @@ final class Connections extends ChannelInitializer<SocketChannel> {
         return response != null && response.isScrape;
     }
 
-    /** Call when the client has received the response, or the connection has ended. */
+    /** Stops counting a response's memory. Call when the client has received it, or the connection has ended. */
     void endWrite(Channel channel) {
         EncodedResponse ended = writes.remove(channel);
         if (ended != null && ended.unshare()) {
@@ -109,8 +111,8 @@ final class Connections extends ChannelInitializer<SocketChannel> {
         }
     }
 
-    /** Closes the first connection of the address that has most of these. Returns false if there is none. */
-    private boolean dropOne(Stream<Channel> candidates) {
+    /** Closes the first candidate of the address with the most candidates. Returns false if there is no candidate. */
+    private boolean dropOneOf(Stream<Channel> candidates) {
         Channel dropped = Client.firstOfBusiest(candidates.toList()).orElse(null);
         if (dropped == null) {
             return false;

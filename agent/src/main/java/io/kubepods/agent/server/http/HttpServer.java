@@ -39,8 +39,8 @@ public final class HttpServer implements AutoCloseable {
     private final Router router;
     private final RequestAuthorizer authorizer;
     private final Connections connections;
-    private final Channel listening;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final Channel listeningChannel;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
     /** Opens the port, and starts to serve the routes. Their keys are paths, such as {@code /metrics}. */
     public static HttpServer start(ListenAddress address, Map<String, Route> routes, ServerSecurity security)
@@ -70,15 +70,16 @@ public final class HttpServer implements AutoCloseable {
                 .childHandler(connections)
                 .bind(address.resolve())
                 .awaitUninterruptibly();
-        listening = bound.channel();
+        listeningChannel = bound.channel();
         if (!bound.isSuccess()) {
             stopThreads();
-            throw new IOException("Cannot listen on " + address + ": " + reason(bound.cause()) + ".", bound.cause());
+            String reason = explainBindFailure(bound.cause());
+            throw new IOException("Cannot listen on " + address + ": " + reason + ".", bound.cause());
         }
     }
 
-    // The JDK distinguishes these errors only by the kernel's text.
-    private static String reason(Throwable cause) {
+    /** Returns the reason, and what the user can do. The JDK distinguishes most errors only by the kernel's text. */
+    private static String explainBindFailure(Throwable cause) {
         String text = String.valueOf(cause.getMessage());
         if (cause instanceof UnresolvedAddressException) {
             return "unknown host";
@@ -99,10 +100,10 @@ public final class HttpServer implements AutoCloseable {
 
     /** The server's address with the actual port. */
     public InetSocketAddress address() {
-        return (InetSocketAddress) listening.localAddress();
+        return (InetSocketAddress) listeningChannel.localAddress();
     }
 
-    /** False if no client can reach a route that is {@link Route#loopbackOnly}. */
+    /** Returns true if the server listens on 127.0.0.1 or ::1, which a {@link Route#loopbackOnly} route needs. */
     public boolean listensOnLoopback() {
         return address().getAddress().isAnyLocalAddress() || Client.isLoopback(address());
     }
@@ -113,10 +114,10 @@ public final class HttpServer implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (closed.getAndSet(true)) {
+        if (isClosed.getAndSet(true)) {
             return;
         }
-        listening.close().awaitUninterruptibly();
+        listeningChannel.close().awaitUninterruptibly();
         loop.submit(connections::drain).awaitUninterruptibly();
         connections.open.newCloseFuture().awaitUninterruptibly(connections.limits.grace.toMillis());
         connections.open.close().awaitUninterruptibly();

@@ -9,11 +9,16 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import org.jspecify.annotations.Nullable;
 
-/** A request, complete or up to the part that made it invalid. */
+/**
+ * A request that is complete, or was read up to the part that made it invalid.
+ *
+ * @param head the request line and the headers. The method HEAD is replaced by GET, and sets {@code isHead}
+ * @param refusal the error response; null if the request is valid
+ */
 record IncomingRequest(
         HttpRequest head, boolean isHead, @Nullable Response refusal) {
 
-    /** The error response, if the request is invalid or too long. */
+    /** Returns the error response if the request, up to this part, is invalid or too long; otherwise null. */
     static @Nullable Response refusal(HttpObject part, HttpRequest head, long bodyBytes, ServerLimits limits) {
         Throwable cause = part.decoderResult().cause();
         if (cause instanceof TooLongHttpLineException) {

@@ -26,32 +26,33 @@ public record ListenAddress(String host, int port) {
         String port = text.substring(colon + 1);
         // At most nine digits, so that parseInt cannot overflow and the record's own check names the range.
         if (colon < 0 || !port.matches("[0-9]{1,9}")) {
-            throw bad(text, FORMS);
+            throw invalid(text, FORMS);
         }
-        return new ListenAddress(host(text, text.substring(0, colon)), Integer.parseInt(port));
+        return new ListenAddress(parseHost(text, text.substring(0, colon)), Integer.parseInt(port));
     }
 
-    private static String host(String text, String host) {
+    /** Returns the host without brackets; "" for all addresses. {@code text} is the whole address, for errors. */
+    private static String parseHost(String text, String host) {
         if (host.startsWith("[") && host.endsWith("]")) {
             String address = host.substring(1, host.length() - 1);
             if (!NetUtil.isValidIpV6Address(address)) {
-                throw bad(text, "there is no IPv6 address between the brackets");
+                throw invalid(text, "there is no IPv6 address between the brackets");
             }
             return address;
         }
         if (NetUtil.isValidIpV6Address(host)) {
-            throw bad(text, "an IPv6 address needs brackets, as in \"[::1]:10990\"");
+            throw invalid(text, "an IPv6 address needs brackets, as in \"[::1]:10990\"");
         }
         if (host.equals("*")) {
             return "";
         }
         if (!host.matches("[A-Za-z0-9._-]*")) {
-            throw bad(text, FORMS);
+            throw invalid(text, FORMS);
         }
         return host;
     }
 
-    private static IllegalArgumentException bad(String text, String reason) {
+    private static IllegalArgumentException invalid(String text, String reason) {
         return new IllegalArgumentException("\"" + text + "\" is not an address to listen on: " + reason + ".");
     }
 

@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Passes authorized requests to the router. Slow checks, such as password hashes, run on their own threads with
- * bounded queues, so that failed logins block neither the loop nor clients that are already known.
+ * bounded queues, so that failed logins block neither the event loop nor clients whose decision is cached.
  */
 final class RequestAuthorizer {
     private static final Logger LOG = LoggerFactory.getLogger(RequestAuthorizer.class);
-    private static final Decision TOO_MANY =
+    private static final Decision RATE_LIMITED =
             new Decision(Response.text(429, "Too many requests: the web config file limits their rate."));
     private static final Decision BUSY = new Decision(Router.BUSY);
     private static final Decision NOT_LOOPBACK = new Decision(
@@ -33,12 +33,13 @@ final class RequestAuthorizer {
     private final Router router;
     private final ServerLimits limits;
 
-    // By Authenticator.queue.
-    private final Map<Integer, Worker<Check>> checks = new ConcurrentHashMap<>();
+    // One thread for each number that Authenticator.queue returns.
+    private final Map<Integer, Worker<Check>> workersByQueue = new ConcurrentHashMap<>();
 
     // The number of pending checks of each client. Used by all threads.
-    private final Map<Client, Integer> pending = new ConcurrentHashMap<>();
+    private final Map<Client, Integer> pendingChecks = new ConcurrentHashMap<>();
 
+    /** A queued check of credentials. {@code end} gets the decision, or a 503 if the queue has no room. */
     private record Check(Client client, Supplier<Decision> decide, Consumer<Decision> end) implements Worker.Task {
         void run() {
             end.accept(decide.get());
@@ -56,7 +57,7 @@ final class RequestAuthorizer {
         this.limits = limits;
     }
 
-    /** Like {@link Router#answer}, for authorized clients only. */
+    /** Passes an allowed request to {@link Router#answer}, and refuses others. {@code reply} may run on any thread. */
     void answer(HttpRequest head, Channel channel, Consumer<EncodedResponse> reply) {
         ByteBufAllocator alloc = channel.alloc();
         security.refresh();
@@ -68,7 +69,7 @@ final class RequestAuthorizer {
             router.answer(head, channel, reply); // the router reports the error
             return;
         }
-        Consumer<Decision> carryOut = decision -> {
+        Consumer<Decision> answerOrRefuse = decision -> {
             Response refusal = decision.refusal();
             if (refusal == null) {
                 router.answer(head, channel, reply);
@@ -77,34 +78,41 @@ final class RequestAuthorizer {
             }
         };
         if (router.isHidden(credentials.path(), channel)) {
-            carryOut.accept(NOT_LOOPBACK);
+            answerOrRefuse.accept(NOT_LOOPBACK);
             return;
         }
         Client client = router.client(channel, credentials.path());
         boolean isPublic = router.isPublic(credentials.path());
         if (!isPublic && !security.allowsRequest(client.isScrape())) {
-            carryOut.accept(TOO_MANY);
+            answerOrRefuse.accept(RATE_LIMITED);
             return;
         }
         Authenticator authenticator = isPublic ? null : security.authenticator();
         if (authenticator == null) {
-            carryOut.accept(Decision.GRANTED);
+            answerOrRefuse.accept(Decision.GRANTED);
             return;
         }
-        Decision known = authenticator.cached(credentials);
-        if (known != null) {
-            carryOut.accept(known);
+        Decision cached = authenticator.cached(credentials);
+        if (cached != null) {
+            answerOrRefuse.accept(cached);
             return;
         }
+        queueCheck(client, authenticator, credentials, answerOrRefuse);
+    }
+
+    /** Queues a slow check of the credentials. Refuses it at once if the client has too many pending checks. */
+    private void queueCheck(
+            Client client, Authenticator authenticator, Credentials credentials, Consumer<Decision> answerOrRefuse) {
         Check check = new Check(client, () -> decide(authenticator, credentials), decision -> {
-            pending.computeIfPresent(client, (_, count) -> count > 1 ? count - 1 : null);
-            carryOut.accept(decision);
+            pendingChecks.computeIfPresent(client, (_, count) -> count > 1 ? count - 1 : null);
+            answerOrRefuse.accept(decision);
         });
-        if (pending.merge(client, 1, Integer::sum) > MAX_PENDING_PER_CLIENT) {
+        if (pendingChecks.merge(client, 1, Integer::sum) > MAX_PENDING_PER_CLIENT) {
             check.refuse();
         } else {
-            checks.computeIfAbsent(
-                            authenticator.queue(credentials), _ -> new Worker<>("http-authorizer", limits, Check::run))
+            int queue = authenticator.queue(credentials);
+            workersByQueue
+                    .computeIfAbsent(queue, _ -> new Worker<>("http-authorizer", limits, Check::run))
                     .add(check);
         }
     }
@@ -120,6 +128,6 @@ final class RequestAuthorizer {
     }
 
     void close() {
-        checks.values().forEach(Worker::close);
+        workersByQueue.values().forEach(Worker::close);
     }
 }

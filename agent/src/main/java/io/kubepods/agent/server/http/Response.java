@@ -23,12 +23,12 @@ public record Response(int status, String contentType, Map<String, String> heade
         headers = Map.copyOf(headers);
     }
 
-    /** A 200 with any content type. */
+    /** Returns a response with the status 200. */
     public static Response of(String contentType, Body body) {
         return new Response(200, contentType, Map.of(), body);
     }
 
-    /** One line of plain text, without its line end. */
+    /** Returns a response with one line of plain text. Pass the line without its line end. */
     public static Response text(int status, String line) {
         byte[] bytes = (line + '\n').getBytes(StandardCharsets.UTF_8);
         return new Response(status, "text/plain; charset=utf-8", Map.of(), out -> out.write(bytes));

@@ -3,22 +3,22 @@ package io.kubepods.agent.server.http;
 /** Answers requests for one path. Routes run one at a time on their own thread, and may block it. */
 @FunctionalInterface
 public interface Route {
-    /** A route that answers at once from memory, without waiting for other routes. */
+    /** Marks a route that answers at once from memory. It runs on the caller's thread, so it must not block. */
     static Route immediate(Route route) {
         return new Immediate(route, false);
     }
 
-    /** An immediate route without authorization. It must not reveal anything. */
+    /** Marks a route as {@link #immediate}, and as open without authorization. It must not reveal anything. */
     static Route probe(Route route) {
         return new Immediate(route, true);
     }
 
-    /** A route of metrics. Requests for other routes cannot displace its requests. */
+    /** Marks a route that serves metrics. Requests for other routes cannot displace its requests from the queue. */
     static Route scrape(Route route) {
         return new Scrape(route);
     }
 
-    /** A route that only connections from and to 127.0.0.1 or ::1 may use. */
+    /** Marks a route that only connections from and to 127.0.0.1 or ::1 may use. */
     static Route loopbackOnly(Route route) {
         return new LoopbackOnly(route);
     }
@@ -30,7 +30,7 @@ public interface Route {
      */
     Response answer(Request request) throws Exception;
 
-    /** Gives a route a property. */
+    /** A wrapper that passes requests on to a route. The wrapper's type tells the server how to treat that route. */
     interface Marked extends Route {
         Route route();
 

@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
 
 /** The limits of the server. Tests change them before the start. */
 final class ServerLimits {
-    int connections = 512;
+    int connections = 512; // open at the same time
     int queued = 100; // scrapes that wait for a thread, and as many other requests; most connections stay free
-    int lineBytes = 4_096;
+    int lineBytes = 4_096; // the request line
     int headBytes = 16_384; // all headers of a request
     int requestBytes = 16_384; // a request's body, which is read only to find the next request
     int responseBytes = 1 << 30; // a response's body before compression; 900 pods need a tenth
@@ -25,7 +25,7 @@ final class ServerLimits {
 
     /** Closes a connection when a limit has passed. */
     interface Deadlines {
-        /** Returns what to cancel if the connection meets the deadline. */
+        /** Schedules {@code end} to run after the limit. Cancel the result if the connection meets the deadline. */
         Future<?> end(EventExecutor loop, Duration limit, Runnable end);
     }
 }

@@ -12,7 +12,7 @@ public interface ServerSecurity {
     /** Reloads changed files. Called before a connection is accepted and before a request is answered. */
     default void refresh() {}
 
-    /** TLS for new connections; null for none. Connections with an older context end after their current response. */
+    /** Returns TLS for new connections; null for none. Connections with an older context end after their response. */
     default @Nullable SslContext tls() {
         return null;
     }
@@ -22,12 +22,12 @@ public interface ServerSecurity {
         return Map.of();
     }
 
-    /** False if there are too many requests. Called once for each request. Scrapes are counted apart from the others. */
+    /** Counts a request, and returns false if it exceeds the rate limit. Scrapes are counted apart from the others. */
     default boolean allowsRequest(boolean isScrape) {
         return true;
     }
 
-    /** Null if no authorization is needed. */
+    /** Returns the authenticator; null if no authorization is needed. */
     default @Nullable Authenticator authenticator() {
         return null;
     }
