@@ -22,19 +22,18 @@ final class BasicAuth implements Authenticator {
             new Decision(Response.text(401, "Unauthorized: user name and password required.")
                     .with("WWW-Authenticate", "Basic realm=\"kubepods-exporter\", charset=\"UTF-8\""));
 
-    private final Map<String, String> users;
+    private final Map<String, String> hashesByUser;
     private final Set<String> openPaths; // without authentication
     private final DecisionCache cache = new DecisionCache();
 
-    /** @param users their hashes by name */
-    BasicAuth(Map<String, String> users, Set<String> openPaths) {
-        this.users = Map.copyOf(users);
+    BasicAuth(Map<String, String> hashesByUser, Set<String> openPaths) {
+        this.hashesByUser = Map.copyOf(hashesByUser);
         this.openPaths = Set.copyOf(openPaths);
     }
 
     /** True if the configuration is the same, so that the cached decisions stay valid. */
-    boolean isOf(Map<String, String> otherUsers, Set<String> otherPaths) {
-        return users.equals(otherUsers) && openPaths.equals(otherPaths);
+    boolean hasConfig(Map<String, String> otherUsers, Set<String> otherPaths) {
+        return hashesByUser.equals(otherUsers) && openPaths.equals(otherPaths);
     }
 
     @Override
@@ -44,47 +43,47 @@ final class BasicAuth implements Authenticator {
         }
         return userAndPassword(credentials).length == 0
                 ? REFUSED
-                : cache.get(credentials, 0, Long.MAX_VALUE, Long.MAX_VALUE);
+                : cache.get(credentials, /* now= */ 0, Long.MAX_VALUE, Long.MAX_VALUE); // decisions never expire
     }
 
     @Override
     public Decision decide(Credentials credentials) {
-        Decision known = cached(credentials);
-        if (known != null) {
-            return known; // checked while this request waited
+        Decision cached = cached(credentials);
+        if (cached != null) {
+            return cached; // checked while this request waited
         }
-        String[] given = userAndPassword(credentials);
-        boolean isRight = isOf(given[1], hash(given[0])) && users.containsKey(given[0]);
-        Decision decision = isRight ? Decision.GRANTED : REFUSED;
-        cache.put(credentials, decision, 0);
+        String[] login = userAndPassword(credentials);
+        boolean isValid = matchesHash(login[1], hashOf(login[0])) && hashesByUser.containsKey(login[0]);
+        Decision decision = isValid ? Decision.GRANTED : REFUSED;
+        cache.put(credentials, decision, /* now= */ 0);
         return decision;
     }
 
     /** Returns the cost of the hash, so that expensive checks do not delay cheap ones. */
     @Override
     public int queue(Credentials credentials) {
-        String[] given = userAndPassword(credentials);
-        return given.length == 0 ? 0 : Integer.parseInt(hash(given[0]).substring(4, 6)); // $2y$10$…
+        String[] login = userAndPassword(credentials);
+        return login.length == 0 ? 0 : Integer.parseInt(hashOf(login[0]).substring(4, 6)); // $2y$10$…
     }
 
     /**
      * Returns the user's hash. An unknown name gets the hash of some user, so that the duration of a login does not show which names exist.
-     * Only a reader of the file can predict whose. It is the same on all nodes and after a restart.
+     * Only a reader of the file can predict which user. The choice is the same on all nodes and after a restart.
      */
-    private String hash(String name) {
-        String substitute =
-                Collections.min(users.values(), Comparator.comparing(hash -> new Credentials(name, hash).digest()));
-        return users.getOrDefault(name, substitute);
+    private String hashOf(String name) {
+        String substitute = Collections.min(
+                hashesByUser.values(), Comparator.comparing(hash -> new Credentials(name, hash).digest()));
+        return hashesByUser.getOrDefault(name, substitute);
     }
 
-    /** Cuts passwords at 72 bytes, as all programs that create bcrypt hashes do. */
-    private static boolean isOf(String password, String hash) {
+    /** Returns true if the password has this hash. Cuts it at 72 bytes, as all programs that create such hashes do. */
+    private static boolean matchesHash(String password, String hash) {
         return BCrypt.verifyer(null, LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A))
                 .verify(password.getBytes(UTF_8), hash.getBytes(UTF_8))
                 .verified;
     }
 
-    /** Returns an empty array if the header is malformed. */
+    /** Returns the user name and the password; an empty array if the header is missing or malformed. */
     private static String[] userAndPassword(Credentials credentials) {
         try {
             byte[] decoded = Base64.getDecoder().decode(credentials.after("Basic"));

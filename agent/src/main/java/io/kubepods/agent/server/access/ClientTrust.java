@@ -14,32 +14,32 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Accepts a client certificate if it is trusted and has one of the allowed names. */
 final class ClientTrust extends X509ExtendedTrustManager {
-    private static final Set<Integer> KINDS = Set.of(1, 2, 6, 7); // rfc822Name, dNSName, URI, iPAddress (RFC 5280)
+    private static final Set<Integer> NAME_TYPES = Set.of(1, 2, 6, 7); // rfc822Name, dNSName, URI, iPAddress (RFC 5280)
 
     private final X509ExtendedTrustManager authority;
-    private final Set<String> allowed;
+    private final Set<String> allowedNames;
 
-    /** @param allowed subject alternative names; empty allows all */
-    ClientTrust(X509ExtendedTrustManager authority, Set<String> allowed) {
+    /** Trusts what the authority trusts, if it has one of these subject alternative names. An empty set allows all. */
+    ClientTrust(X509ExtendedTrustManager authority, Set<String> allowedNames) {
         this.authority = authority;
-        this.allowed = allowed.stream().map(ClientTrust::plain).collect(Collectors.toSet());
+        this.allowedNames = allowedNames.stream().map(ClientTrust::normalize).collect(Collectors.toSet());
     }
 
     private void checkName(X509Certificate[] chain) throws CertificateException {
-        if (allowed.isEmpty()) {
+        if (allowedNames.isEmpty()) {
             return;
         }
         Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
         for (List<?> name : names == null ? List.<List<?>>of() : names) {
-            if (KINDS.contains(name.get(0)) && allowed.contains(plain((String) name.get(1)))) {
+            if (NAME_TYPES.contains(name.get(0)) && allowedNames.contains(normalize((String) name.get(1)))) {
                 return;
             }
         }
         throw new CertificateException("the certificate has none of the allowed names");
     }
 
-    /** Normalizes IPv6 addresses. */
-    private static String plain(String name) {
+    /** Returns an IP address in one standard form, because IPv6 has several. Other names stay unchanged. */
+    private static String normalize(String name) {
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(name);
         return address == null ? name : address.getHostAddress();
     }

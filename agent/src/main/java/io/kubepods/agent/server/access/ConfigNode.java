@@ -27,7 +27,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
  * treated alike.
  *
  * @param file the file's name for errors
- * @param path the keys that lead to it, as in {@code tls_server_config.cipher_suites[0]}
+ * @param path the keys that lead to the value, as in {@code tls_server_config.cipher_suites[0]}
  * @param text "" unless it is a single value
  * @param keys empty unless it is a mapping
  * @param elements empty unless it is a list
@@ -58,6 +58,7 @@ record ConfigNode(
         }
     }
 
+    /** Converts a node of the YAML parser, with all its children. Throws if a key occurs twice. */
     private static ConfigNode of(Node node, String file, int line, String path) throws IOException {
         String text = node instanceof ScalarNode scalar && !node.getTag().equals(Tag.NULL) ? scalar.getValue() : "";
         Map<String, ConfigNode> keys = new LinkedHashMap<>();
@@ -65,7 +66,7 @@ record ConfigNode(
         if (node instanceof MappingNode mapping) {
             for (NodeTuple entry : mapping.getValue()) {
                 String key = of(entry.getKeyNode(), file, line, path).value();
-                ConfigNode value = of(entry.getValueNode(), file, line(entry.getKeyNode()), child(path, key));
+                ConfigNode value = of(entry.getValueNode(), file, line(entry.getKeyNode()), childPath(path, key));
                 if (keys.put(key, value) != null) {
                     throw value.wrong("this key is there twice");
                 }
@@ -82,7 +83,7 @@ record ConfigNode(
         return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
     }
 
-    private static String child(String path, String key) {
+    private static String childPath(String path, String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
 
@@ -90,9 +91,10 @@ record ConfigNode(
         return text.isEmpty() && keys.isEmpty() && elements.isEmpty();
     }
 
+    /** Returns the value of this key; an empty node if the key is missing. */
     ConfigNode get(String key) {
         ConfigNode found = keys.get(key);
-        return found == null ? empty(file, line, child(path, key)) : found;
+        return found == null ? empty(file, line, childPath(path, key)) : found;
     }
 
     Map<String, ConfigNode> mapping() throws IOException {
@@ -102,7 +104,7 @@ record ConfigNode(
         return keys;
     }
 
-    /** Checks that it has no other keys than these, which are separated by spaces. */
+    /** Returns this node. Throws if it has a key that is not in {@code known}, a list that is separated by spaces. */
     ConfigNode only(String known) throws IOException {
         Set<String> names = new TreeSet<>(List.of(known.split(" ")));
         for (Map.Entry<String, ConfigNode> key : mapping().entrySet()) {
@@ -113,7 +115,7 @@ record ConfigNode(
         return this;
     }
 
-    /** Returns a single value as text, or "". */
+    /** Returns a single value as text; "" if it is missing. Throws for a mapping or a list. */
     String value() throws IOException {
         if (!keys.isEmpty() || !elements.isEmpty()) {
             throw wrong("expected a single value");
@@ -121,7 +123,7 @@ record ConfigNode(
         return text;
     }
 
-    /** Accepts the words of YAML 1.1, as Go does. */
+    /** Returns the value as a boolean, or {@code otherwise} if it is missing. Accepts YAML 1.1's words, as Go does. */
     boolean bool(boolean otherwise) throws IOException {
         return switch (value().toLowerCase(Locale.ROOT)) {
             case "" -> otherwise;
@@ -138,6 +140,7 @@ record ConfigNode(
         return elements;
     }
 
+    /** Returns an exception for the user that names the file, the line and the key, and says what is wrong. */
     IOException wrong(String what) {
         return wrong(what, null);
     }

@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
  * users. Used by all threads.
  */
 final class DecisionCache {
-    private static final int CAPACITY = 200;
+    private static final int CAPACITY = 200; // approvals, and as many refusals
 
     private record Stored(Decision decision, long nanos) {}
 
+    /** A map that drops its oldest entry when it is full. */
     private static final class Recent extends LinkedHashMap<String, Stored> {
         private static final long serialVersionUID = 1;
 
@@ -27,6 +28,7 @@ final class DecisionCache {
     private final Map<String, Stored> granted = new Recent();
     private final Map<String, Stored> refused = new Recent();
 
+    /** Stores a decision that was made at {@code now}, a time in nanoseconds. */
     synchronized void put(Credentials credentials, Decision decision, long now) {
         String digest = credentials.digest();
         granted.remove(digest); // a revoked permission must not be used when the API server is down

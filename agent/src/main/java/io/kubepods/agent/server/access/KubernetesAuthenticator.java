@@ -27,20 +27,20 @@ import org.slf4j.LoggerFactory;
 /**
  * Authorizes requests through the Kubernetes API, by the bearer token, such as that of a scraper's service account. An
  * approval is cached for two minutes, a refusal for ten seconds. If the API server is down, tokens accepted within the
- * last hour stay valid, because the metrics must not depend on it.
+ * last hour stay valid, because the metrics must not depend on that server.
  */
 final class KubernetesAuthenticator implements Authenticator {
     private static final Logger log = LoggerFactory.getLogger(KubernetesAuthenticator.class);
-    private static final long GRANTED_NANOS = TimeUnit.MINUTES.toNanos(2);
-    private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long STALE_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long APPROVAL_TTL_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final long REFUSAL_TTL_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long OUTAGE_TTL_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A permission for this prefix and a path allows that path of the agent. No default role has one, except cluster-admin. */
+    /** The prefix of the agent's paths in RBAC rules. No default role allows such a path, except cluster-admin. */
     private static final String PREFIX = "/kubepods-exporter";
 
-    /** The permissions that scrapers have for other exporters too. */
-    private static final Set<String> SCRAPED = Set.of("/metrics", "/metrics/cadvisor");
+    /** The paths that need no prefix in a rule, because scrapers have these permissions for other exporters too. */
+    private static final Set<String> METRICS_PATHS = Set.of("/metrics", "/metrics/cadvisor");
 
     /** A user without roles of its own, in the groups to which Kubernetes and OpenShift give paths of the API server. */
     private static final UserInfo STRANGER = new UserInfoBuilder()
@@ -62,12 +62,12 @@ final class KubernetesAuthenticator implements Authenticator {
     private final Duration timeout;
     private final DecisionCache cache = new DecisionCache();
     private volatile boolean hasFailed;
-    private volatile long failedAt;
+    private volatile long failedAtNanos;
 
     /** Failed requests to the API server. */
     volatile long failures;
 
-    /** @param timeout for each request to the API server */
+    /** Creates the authenticator. The timeout applies to each request to the API server. */
     KubernetesAuthenticator(ApiClient client, LongSupplier nanos, Duration timeout) {
         this.client = client;
         this.nanos = nanos;
@@ -80,22 +80,24 @@ final class KubernetesAuthenticator implements Authenticator {
             return NO_TOKEN;
         }
         long now = nanos.getAsLong();
-        Decision known = cache.get(credentials, now, GRANTED_NANOS, REFUSED_NANOS);
+        Decision cached = cache.get(credentials, now, APPROVAL_TTL_NANOS, REFUSAL_TTL_NANOS);
         // After a failure, requests do not wait for the API server for a short time.
-        return known == null && hasFailed && now - failedAt < RETRY_NANOS ? withoutApiServer(credentials) : known;
+        boolean skipsApiServer = cached == null && hasFailed && now - failedAtNanos < RETRY_NANOS;
+        return skipsApiServer ? withoutApiServer(credentials) : cached;
     }
 
+    /** Returns an approval of the last hour, or else a 503. */
     private Decision withoutApiServer(Credentials credentials) {
-        Decision stale = cache.get(credentials, nanos.getAsLong(), STALE_NANOS, 0);
+        Decision stale = cache.get(credentials, nanos.getAsLong(), OUTAGE_TTL_NANOS, /* refusedNanos= */ 0);
         return stale == null ? UNAVAILABLE : stale;
     }
 
     @Override
     @SuppressWarnings("NonAtomicVolatileUpdate") // one thread decides
     public Decision decide(Credentials credentials) {
-        Decision known = cached(credentials);
-        if (known != null) {
-            return known; // checked while this request waited
+        Decision cached = cached(credentials);
+        if (cached != null) {
+            return cached; // checked while this request waited
         }
         try {
             Decision decision = review(credentials.after("Bearer"), credentials.path());
@@ -110,7 +112,7 @@ final class KubernetesAuthenticator implements Authenticator {
                                 + " valid: {}",
                         e.getMessage());
             }
-            failedAt = nanos.getAsLong();
+            failedAtNanos = nanos.getAsLong();
             hasFailed = true;
             return withoutApiServer(credentials);
         }
@@ -140,22 +142,25 @@ final class KubernetesAuthenticator implements Authenticator {
                 : new Decision(Response.text(
                         403,
                         "Forbidden: the token's owner needs a ClusterRole with {nonResourceURLs: ["
-                                + (SCRAPED.contains(path) ? path : PREFIX + path) + "], verbs: [get]}."));
+                                + (METRICS_PATHS.contains(path) ? path : PREFIX + path) + "], verbs: [get]}."));
     }
 
     /**
-     * RBAC does not know which server a path belongs to, and every user may get some paths of the API server: system:discovery has /api/* and
-     * /version (plugin/pkg/auth/authorizer/rbac/bootstrappolicy, Kubernetes 1.34). A permission that everyone has does not count.
+     * Returns true if the user may get the path with the {@link #PREFIX}, or a metrics path without it. Other paths
+     * count without the prefix only outside /api/, and only if a {@link #STRANGER} may not get them.
+     *
+     * <p>RBAC does not know which server a path belongs to, and every user may get some paths of the API server:
+     * system:discovery has /api/* and /version (plugin/pkg/auth/authorizer/rbac/bootstrappolicy, Kubernetes 1.34).
      */
     private boolean isAllowed(UserInfo user, String path) throws IOException {
-        if (SCRAPED.contains(path)) {
+        if (METRICS_PATHS.contains(path)) {
             return mayGet(user, path) || mayGet(user, PREFIX + path);
         }
         return mayGet(user, PREFIX + path)
                 || (!path.startsWith("/api/") && mayGet(user, path) && isRefusedToStrangers(path));
     }
 
-    /** An authorizer that has failed proves nothing. */
+    /** Returns true if a {@link #STRANGER} may not get the path. A refusal by a failed authorizer proves nothing. */
     private boolean isRefusedToStrangers(String path) throws IOException {
         SubjectAccessReviewStatus status = reviewAccess(STRANGER, path);
         return Boolean.FALSE.equals(status.getAllowed()) && status.getEvaluationError() == null;
@@ -182,6 +187,7 @@ final class KubernetesAuthenticator implements Authenticator {
         return Objects.requireNonNullElseGet(answer.getStatus(), SubjectAccessReviewStatus::new);
     }
 
+    /** Makes a call that creates a review. The group and the resource name the missing permission after a 403. */
     private <T> T create(String group, String resource, Function<KubernetesClient, T> call) throws IOException {
         try {
             return client.call(

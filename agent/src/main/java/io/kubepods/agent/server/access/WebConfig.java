@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of a web config file in the format of the Prometheus exporter-toolkit.
  *
- * @param users null if it has none
- * @param scrapeLimit null if it has none
- * @param otherLimit the same limit for other requests, so that they cannot use up that of scrapes
- * @param protections its keys that restrict who may connect
+ * @param users null if the file has no users
+ * @param scrapeLimit the rate limit of scrapes; null if the file has none
+ * @param otherLimit an equal limit for other requests, so that they cannot use up the limit of scrapes
+ * @param protections the file's keys that restrict who may connect
  */
 record WebConfig(
         @Nullable SslContext tls,
@@ -44,8 +44,9 @@ record WebConfig(
             "X-XSS-Protection", Pattern.compile("[ -~]+"));
 
     /**
-     * @param files reads the file and those that it names
-     * @param previousUsers stay logged in if the file still has the same users
+     * Reads and checks the file. It and the files that it names are read through {@code files}.
+     *
+     * @param previousUsers is reused with its cached decisions if the users and the open paths have not changed
      * @param hasAuthenticator true if the file must not have users, because requests are authorized in another way
      */
     static WebConfig read(Path file, WatchedFiles files, @Nullable BasicAuth previousUsers, boolean hasAuthenticator)
@@ -74,6 +75,7 @@ record WebConfig(
         return config;
     }
 
+    /** Returns which of the {@link #PROTECTIONS} the file sets. A key with {@code _file} counts as the key without. */
     private static Set<String> protections(ConfigNode root) {
         Set<String> found = new TreeSet<>();
         for (ConfigNode section : List.of(root, root.get("tls_server_config"))) {
@@ -93,9 +95,9 @@ record WebConfig(
         ConfigNode fields = http.get("headers").only(String.join(" ", HEADERS.keySet()));
         for (Map.Entry<String, ConfigNode> field : fields.mapping().entrySet()) {
             String value = field.getValue().value();
-            Pattern possible = HEADERS.get(field.getKey());
-            if (!value.isEmpty() && possible != null) {
-                if (!possible.matcher(value).matches()) {
+            Pattern validValues = HEADERS.get(field.getKey());
+            if (!value.isEmpty() && validValues != null) {
+                if (!validValues.matcher(value).matches()) {
                     throw field.getValue().wrong("invalid value for this header: " + value);
                 }
                 headers.put(field.getKey(), value);
@@ -116,13 +118,15 @@ record WebConfig(
             }
             hashes.put(user.getKey(), hash);
         }
-        Set<String> open = new HashSet<>();
+        Set<String> openPaths = new HashSet<>();
         for (ConfigNode path : excluded.list()) {
-            open.add(path.value());
+            openPaths.add(path.value());
         }
         if (hashes.isEmpty()) {
             return null;
         }
-        return previousUsers != null && previousUsers.isOf(hashes, open) ? previousUsers : new BasicAuth(hashes, open);
+        return previousUsers != null && previousUsers.hasConfig(hashes, openPaths)
+                ? previousUsers
+                : new BasicAuth(hashes, openPaths);
     }
 }

@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A change never switches off TLS or passwords, because a half-written or empty file may be valid too. This needs a restart.
  *
- * <p>Used only by the server's loop, except the metrics.
+ * <p>The server's event loop calls this class, and the file thread reloads. Any thread may read the metrics.
  */
 public final class WebSecurity implements ServerSecurity {
     private static final Logger log = LoggerFactory.getLogger(WebSecurity.class);
-    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration REVIEW_TIMEOUT = Duration.ofSeconds(5);
 
     private final @Nullable KubernetesAuthenticator kubernetes;
@@ -36,7 +36,7 @@ public final class WebSecurity implements ServerSecurity {
     private final Executor fileThread;
     private WatchedFiles files = new WatchedFiles();
     private volatile WebConfig config = WebConfig.NONE;
-    private long checkedAt;
+    private long checkedAtNanos;
     private volatile long configErrors;
     private volatile boolean isConfigRejected;
 
@@ -63,16 +63,17 @@ public final class WebSecurity implements ServerSecurity {
         if (file != null) {
             read(file);
         }
-        checkedAt = nanos.getAsLong();
+        checkedAtNanos = nanos.getAsLong();
     }
 
+    /** Reads the file, and makes it the active configuration. Throws if it is invalid, or has lost a protection. */
     private void read(Path from) throws IOException {
         files = new WatchedFiles();
         WebConfig next = WebConfig.read(from, files, config.users(), kubernetes != null);
-        Set<String> missing = new TreeSet<>(config.protections());
-        missing.removeAll(next.protections());
-        if (!missing.isEmpty()) {
-            throw new IOException("The web config file " + from + " no longer has " + String.join(", ", missing)
+        Set<String> lostProtections = new TreeSet<>(config.protections());
+        lostProtections.removeAll(next.protections());
+        if (!lostProtections.isEmpty()) {
+            throw new IOException("The web config file " + from + " no longer has " + String.join(", ", lostProtections)
                     + ". If you removed them on purpose, restart the agent.");
         }
         config = next;
@@ -95,10 +96,10 @@ public final class WebSecurity implements ServerSecurity {
 
     @Override
     public void refresh() {
-        if (file == null || nanos.getAsLong() - checkedAt < CHECK_NANOS) {
+        if (file == null || nanos.getAsLong() - checkedAtNanos < CHECK_INTERVAL_NANOS) {
             return;
         }
-        checkedAt = nanos.getAsLong();
+        checkedAtNanos = nanos.getAsLong();
         Path watched = file;
         fileThread.execute(() -> readIfChanged(watched));
     }
