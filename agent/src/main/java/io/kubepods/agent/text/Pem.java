@@ -20,18 +20,18 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A block of a PEM text (RFC 7468). Text between blocks is ignored. */
+/** A block of a PEM text (RFC 7468): its label, such as {@code CERTIFICATE}, and its content in DER encoding. */
 @SuppressWarnings("ArrayRecordComponent") // blocks are not compared
 public record Pem(String label, byte[] der) {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]*)-----END \\1-----");
 
-    private static final int SEQUENCE = 0x30;
+    private static final int SEQUENCE = 0x30; // this and the next are DER tags
     private static final int OCTET_STRING = 0x04;
-    private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
-    private static final int LONG_FORM = 0x80;
+    private static final byte[] VERSION_0 = {0x02, 0x01, 0x00}; // the DER integer 0
+    private static final int LONG_FORM = 0x80; // plus n: the length follows in n bytes
 
-    /** @throws IllegalArgumentException if a block is not valid base64 */
+    /** Returns a text's blocks, and ignores the rest. Throws {@link IllegalArgumentException} for invalid base64. */
     public static List<Pem> blocks(String text) {
         List<Pem> blocks = new ArrayList<>();
         Matcher matcher = BLOCK.matcher(text);
@@ -68,11 +68,11 @@ public record Pem(String label, byte[] der) {
         byte[] pkcs8 = switch (label) {
             case "PRIVATE KEY" -> der;
             case "RSA PRIVATE KEY", "EC PRIVATE KEY" ->
-                encode(SEQUENCE, VERSION_0, algorithm(certified), encode(OCTET_STRING, der));
+                encodeDer(SEQUENCE, VERSION_0, algorithm(certified), encodeDer(OCTET_STRING, der));
             case "ENCRYPTED PRIVATE KEY" -> throw new InvalidKeyException("encrypted keys are not supported");
             default -> throw new InvalidKeyException("a " + label + " is not a private key");
         };
-        String signature = switch (certified.getAlgorithm()) {
+        String signatureAlgorithm = switch (certified.getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
             case "EC" -> "SHA256withECDSA";
             case "EdDSA" -> "EdDSA";
@@ -81,7 +81,7 @@ public record Pem(String label, byte[] der) {
         try {
             PrivateKey key =
                     KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-            if (match(key, certified, signature)) {
+            if (isKeyPair(key, certified, signatureAlgorithm)) {
                 return key;
             }
         } catch (GeneralSecurityException e) {
@@ -90,16 +90,16 @@ public record Pem(String label, byte[] der) {
         throw new InvalidKeyException("it belongs to another certificate");
     }
 
-    /** Signs a text with one key and verifies it with the other. */
-    private static boolean match(PrivateKey key, PublicKey certified, String algorithm)
+    /** Returns true if the public key verifies what the private key has signed. */
+    private static boolean isKeyPair(PrivateKey key, PublicKey certified, String algorithm)
             throws GeneralSecurityException {
         Signature signature = Signature.getInstance(algorithm);
         signature.initSign(key);
         signature.update(VERSION_0);
-        byte[] signed = signature.sign();
+        byte[] signatureBytes = signature.sign();
         signature.initVerify(certified);
         signature.update(VERSION_0);
-        return signature.verify(signed);
+        return signature.verify(signatureBytes);
     }
 
     /** Returns the AlgorithmIdentifier, with which an encoded public key begins (RFC 5280 §4.1). PKCS#8 has the same one. */
@@ -109,7 +109,8 @@ public record Pem(String label, byte[] der) {
         return Arrays.copyOfRange(der, from, from + 2 + der[from + 1]);
     }
 
-    private static byte[] encode(int tag, byte[]... parts) {
+    /** Returns a DER value: the tag, the total length of the parts, and the parts. */
+    private static byte[] encodeDer(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (byte[] part : parts) {
             content.writeBytes(part);

@@ -21,14 +21,17 @@ public final class SafeText {
 
     /** Like {@link #of}, but keeps line feeds and tabs. */
     public static String ofLines(String text) {
-        return UNSAFE.matcher(text).replaceAll(found -> isLayout(text.charAt(found.start())) ? "$0" : "?");
+        return UNSAFE.matcher(text).replaceAll(found -> isLineFeedOrTab(text.charAt(found.start())) ? "$0" : "?");
     }
 
-    private static boolean isLayout(char c) {
+    private static boolean isLineFeedOrTab(char c) {
         return c == '\n' || c == '\t';
     }
 
-    /** Like {@link #of}, but replaces ASCII's control characters, such as line ends, by one space. Shortens a long text. */
+    /**
+     * Like {@link #of}, but turns each run of white space and ASCII control characters into one space, and strips the
+     * ends. A text longer than {@code maxLength} is cut there, and gets an ellipsis.
+     */
     public static String joined(String text, int maxLength) {
         String line = SPACE.matcher(text).replaceAll(" ").strip();
         return of(line.length() <= maxLength ? line : line.substring(0, maxLength) + "…");

@@ -1,4 +1,4 @@
-/** Small formats of text that several packages need. */
+/** Helpers for text that several packages need: a reader of PEM, and a filter for unsafe characters. */
 @NullMarked
 package io.kubepods.agent.text;
 
