@@ -16,16 +16,17 @@ public final class Logging {
         JSON
     }
 
-    private static final String OUTPUT = "stderr";
+    private static final String APPENDER_NAME = "stderr";
 
     private Logging() {}
 
+    /** Replaces the logging configuration. The level applies to the agent's own loggers. */
     public static void configure(Level level, Format format) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
         ConsoleAppender<ILoggingEvent> stderr = new ConsoleAppender<>();
         stderr.setContext(context);
-        stderr.setName(OUTPUT);
+        stderr.setName(APPENDER_NAME);
         stderr.setTarget("System.err");
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setLayout(new LogLayout(format));
@@ -42,15 +43,15 @@ public final class Logging {
         context.getLogger("io.kubepods").setLevel(ch.qos.logback.classic.Level.convertAnSLF4JLevel(level));
     }
 
-    /** From now on, logging never waits for stderr. Call after {@link #configure}, and {@link #flush} before the process ends. */
+    /** Makes logging never wait for stderr. Call after {@link #configure}, and call {@link #flush} before exiting. */
     public static void neverBlock() {
         Logger root = root();
-        QueuedAppender queue = new QueuedAppender(root.getLoggerContext(), root.getAppender(OUTPUT));
-        root.detachAppender(OUTPUT);
+        QueuedAppender queue = new QueuedAppender(root.getLoggerContext(), root.getAppender(APPENDER_NAME));
+        root.detachAppender(APPENDER_NAME);
         root.addAppender(queue);
     }
 
-    /** Waits up to a second for the last lines. Later ones are lost. */
+    /** Waits up to a second until the queued lines are written, and stops logging. Later lines are lost. */
     public static void flush() {
         root().detachAndStopAllAppenders();
     }

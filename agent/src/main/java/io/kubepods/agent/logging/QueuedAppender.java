@@ -9,9 +9,9 @@ import ch.qos.logback.core.Appender;
 
 /** Writes the log on its own thread. Drops lines if the output blocks, as the pipe to a hung container runtime does, and reports how many. */
 final class QueuedAppender extends AsyncAppender {
-    static final int LINES = 1_024;
+    static final int LINES = 1_024; // the capacity of the queue
 
-    private long dropped;
+    private long droppedLines; // since the last report
 
     QueuedAppender(LoggerContext context, Appender<ILoggingEvent> output) {
         setContext(context);
@@ -24,15 +24,16 @@ final class QueuedAppender extends AsyncAppender {
 
     @Override
     protected synchronized void append(ILoggingEvent event) {
-        if (getRemainingCapacity() < (dropped == 0 ? 1 : 2)) {
-            dropped++;
+        int neededLines = droppedLines == 0 ? 1 : 2; // the report of dropped lines needs room too
+        if (getRemainingCapacity() < neededLines) {
+            droppedLines++;
             return;
         }
-        if (dropped > 0) {
+        if (droppedLines > 0) {
             var logger = ((LoggerContext) getContext()).getLogger(Logging.class);
-            String message = "Log lines dropped because standard error was blocked: " + dropped + ".";
+            String message = "Log lines dropped because standard error was blocked: " + droppedLines + ".";
             super.append(new LoggingEvent(logger.getName(), logger, Level.WARN, message, null, null));
-            dropped = 0;
+            droppedLines = 0;
         }
         super.append(event);
     }
