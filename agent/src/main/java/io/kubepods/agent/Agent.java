@@ -64,10 +64,12 @@ public final class Agent implements AutoCloseable {
         }
     }
 
+    /** Opens the files and connections of this node, or of the simulated node with {@code --demo}. */
     public static Sources open(Config config) throws IOException {
         return config.demo() ? new DemoSources(config, System::nanoTime) : new Sources(config);
     }
 
+    /** Returns all routes by path: pages and JSON, the two paths of metrics, and the probes. */
     private Map<String, Route> routes(Config config) {
         MetricSettings settings = config.metrics();
         String metricsPath = config.web().telemetryPath();
@@ -81,19 +83,19 @@ public final class Agent implements AutoCloseable {
         if (config.web().privateReports()) {
             routes.replaceAll((_, report) -> Route.loopbackOnly(report));
         }
-        routes.put(metricsPath, route(scrape -> {
+        routes.put(metricsPath, metricsRoute(scrape -> {
             nodeMetrics.collect(scrape);
             agentMetrics.collect(scrape); // last, so that errors while reading the node are already counted
         }));
         routes.put(
                 Config.Web.CADVISOR_PATH,
-                route(new CadvisorMetrics(sources.sampler, InstantSource.system(), settings)));
+                metricsRoute(new CadvisorMetrics(sources.sampler, InstantSource.system(), settings)));
         routes.put(Config.Web.LIVENESS_PATH, Route.probe(_ -> probes.healthz()));
         routes.put(Config.Web.READINESS_PATH, Route.probe(_ -> probes.readyz()));
         return routes;
     }
 
-    private static Route route(MetricSource metrics) {
+    private static Route metricsRoute(MetricSource metrics) {
         return Route.scrape(request -> Format.answer(request, metrics));
     }
 
@@ -102,7 +104,7 @@ public final class Agent implements AutoCloseable {
         afterTick.run();
     }
 
-    /** Starts an agent that shares its JVM, and therefore leaves the heap alone. */
+    /** Starts an agent that shares its JVM with other code, and therefore never forces a garbage collection. */
     public static Agent start(Config config) throws IOException {
         return start(config, () -> {});
     }

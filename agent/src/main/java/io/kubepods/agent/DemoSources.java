@@ -13,7 +13,7 @@ public final class DemoSources extends Sources {
     private final Simulation demo;
     private final Duration sampleInterval;
 
-    /** @param clock the real one, up to which the node's history is simulated */
+    /** Creates the node, and simulates its history up to the time of this real clock. */
     public DemoSources(Config config, LongSupplier clock) throws IOException {
         this(config, new Simulation(clock));
     }
@@ -31,11 +31,11 @@ public final class DemoSources extends Sources {
                 node.procfs(),
                 node.kmsg(),
                 new Config.PodsList(node.podsFile(), ""),
-                null,
+                /* kube= */ null,
                 config.web(),
                 config.sampleInterval(),
-                null,
-                true,
+                /* stateFile= */ null,
+                /* demo= */ true,
                 config.metrics());
     }
 

@@ -11,13 +11,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Says what keeps the agent from doing its work. Each name is a value of the label {@code problem} of its alert. */
+/** Lists the agent's own problems. Each name is a value of the label {@code problem} in the agent's alert. */
 final class Impairments implements Supplier<List<String>> {
-    /** A counter is compared with its value of at least this long ago. */
+    /** The shortest time between two reads of a counter whose rise is a problem. */
     private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Skipped ticks in a minute. With the default interval, that is a thirtieth of all. */
-    private static final int LAGGING = 2;
+    /** The skipped ticks a minute from which the agent lags. With the default interval, that is a thirtieth of all. */
+    private static final int LAGGING_SKIPS_PER_MINUTE = 2;
 
     private final Map<String, BooleanSupplier> conditions = new LinkedHashMap<>();
     private final LongSupplier clock;
@@ -36,7 +36,7 @@ final class Impairments implements Supplier<List<String>> {
         all.add("heap_too_small", () -> sources.sampler.status().containersLeftOut() > 0);
         all.add("kernel_log_lost", () -> hadKernelLog && !sources.lifecycle.readsKernelLog());
         all.add("web_config_rejected", security::isConfigRejected);
-        all.addRise("lagging", loop::skipped, LAGGING);
+        all.addRise("lagging", loop::skipped, LAGGING_SKIPS_PER_MINUTE);
         all.addRise("state_not_saved", () -> state == null ? 0 : state.errors(), 1);
         return all;
     }
@@ -45,6 +45,7 @@ final class Impairments implements Supplier<List<String>> {
         conditions.put(name, condition);
     }
 
+    /** Adds a problem that is present while the counter rises by at least {@code perMinute} a minute. */
     void addRise(String name, LongSupplier counter, int perMinute) {
         add(name, new Rise(counter, perMinute));
     }
@@ -57,11 +58,12 @@ final class Impairments implements Supplier<List<String>> {
                 .toList();
     }
 
+    /** Is true if a counter rose fast enough between its last two reads, which are at least a minute apart. */
     private final class Rise implements BooleanSupplier {
         private final LongSupplier counter;
         private final int perMinute;
-        private long readAt = clock.getAsLong();
-        private long value;
+        private long readAtNanos = clock.getAsLong();
+        private long lastCount;
         private boolean isRising;
 
         Rise(LongSupplier counter, int perMinute) {
@@ -71,12 +73,12 @@ final class Impairments implements Supplier<List<String>> {
 
         @Override
         public boolean getAsBoolean() {
-            long elapsed = clock.getAsLong() - readAt;
-            if (elapsed >= WINDOW_NANOS) {
-                long next = counter.getAsLong();
-                isRising = next - value >= perMinute * (elapsed / WINDOW_NANOS);
-                value = next;
-                readAt += elapsed;
+            long elapsedNanos = clock.getAsLong() - readAtNanos;
+            if (elapsedNanos >= WINDOW_NANOS) {
+                long count = counter.getAsLong();
+                isRising = count - lastCount >= perMinute * (elapsedNanos / WINDOW_NANOS);
+                lastCount = count;
+                readAtNanos += elapsedNanos;
             }
             return isRising;
         }

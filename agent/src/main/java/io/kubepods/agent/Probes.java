@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /** Answers the kubelet's liveness and readiness probes. */
 record Probes(TickLoop loop, Sources sources) {
-    /** If no tick began for this long, the agent hangs. */
+    /** The time without a new tick after which the agent counts as hung, unless ten intervals are longer. */
     private static final Duration MAX_TICK_AGE = Duration.ofMinutes(2);
 
     Response healthz() {

@@ -30,12 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Opens what the agent reads, and makes a sampler for it. The pods come from the API server or from a file.
- */
+/** Opens what the agent reads, and creates the sampler. The pods come from the API server or from a file. */
 public sealed class Sources implements LocalNode permits DemoSources {
     private static final Logger log = LoggerFactory.getLogger(Sources.class);
-    /** Spreads the first list requests of a rollout over this time, but at most a tenth of --kube.sync-timeout. */
+    /** The longest delay of the first pod list, to spread a rollout's requests. At most --kube.sync-timeout / 10. */
     private static final Duration MAX_LIST_JITTER = Duration.ofSeconds(2);
 
     private static final Duration MAX_WAIT_FOR_SPECS = Duration.ofSeconds(10);
@@ -50,17 +48,15 @@ public sealed class Sources implements LocalNode permits DemoSources {
     final @Nullable StateFile state;
     final SamplerLifecycle lifecycle;
     private final Executor podsThread;
-
     private final LongSupplier clock;
-
-    private final long syncUntil;
-    private boolean warnedWithoutNames;
+    private final long syncDeadlineNanos; // when --kube.sync-timeout ends
+    private boolean hasWarnedOfMissingNames;
 
     Sources(Config config) throws IOException {
         this(config, System::nanoTime, new FileThread("pods file"), FileThread.withoutWaiting("state file"));
     }
 
-    /** For simulated time, in which a tick waits for its files however long they take. */
+    /** Opens the sources for simulated time, in which a tick waits for its files however long they take. */
     public Sources(Config config, LongSupplier clock) throws IOException {
         this(config, clock, Runnable::run, FileThread.withoutTimeout("state file"));
     }
@@ -90,8 +86,9 @@ public sealed class Sources implements LocalNode permits DemoSources {
         stats = kube == null || api == null || watcher == null || kube.stats() == PodWatcher.KubeletAccess.NONE
                 ? null
                 : new KubeletStats(api, watcher, kube.stats());
-        syncUntil = clock.getAsLong() + syncTimeout.toNanos();
-        PodSource names = pods != null ? pods : watcher != null ? watcher : PodSource.NONE;
+        syncDeadlineNanos = clock.getAsLong() + syncTimeout.toNanos();
+        PodSource namesFromApi = watcher != null ? watcher : PodSource.NONE;
+        PodSource names = pods != null ? pods : namesFromApi;
         PosixFiles files = new PosixFiles();
         sampler = new NodeSampler(files, files, cgroupfs, procfs, names, clock);
         diagnostics = Diagnostics.attachTo(sampler);
@@ -108,20 +105,25 @@ public sealed class Sources implements LocalNode permits DemoSources {
         }
     }
 
-    /** The first tick finds the OOM kills of the downtime in the kernel log, and needs the specs of their pods to name the limit. */
+    /**
+     * Waits up to 10 s for the pod list, if the first tick can find OOM kills from the time when no agent ran. That
+     * tick needs the specs of their pods to name the limit.
+     */
     void awaitSpecsForDowntime() {
         if (watcher == null || !lifecycle.canReadDowntime()) {
             return;
         }
         try {
-            watcher.awaitSync(
-                    Collections.min(List.of(MAX_WAIT_FOR_SPECS, Duration.ofNanos(syncUntil - clock.getAsLong()))));
+            watcher.awaitSync(Collections.min(List.of(MAX_WAIT_FOR_SPECS, remainingSyncTime())));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** With it, files that are read again and again stay inactive (Documentation/mm/multigen_lru.rst; since Linux 6.1). */
+    /**
+     * Returns true if the kernel uses the multi-generational LRU, and the cgroups are real. Files that are read again
+     * and again then stay inactive (Documentation/mm/multigen_lru.rst; since Linux 6.1).
+     */
     private static boolean hasMultiGenLru(Path cgroupfs) {
         try {
             String features = Files.readString(Path.of("/sys/kernel/mm/lru_gen/enabled"));
@@ -132,9 +134,13 @@ public sealed class Sources implements LocalNode permits DemoSources {
         }
     }
 
+    private Duration remainingSyncTime() {
+        return Duration.ofNanos(syncDeadlineNanos - clock.getAsLong());
+    }
+
     /** True if the first pod list has arrived, or --kube.sync-timeout has passed. */
     boolean isDoneWaitingForNames() {
-        return watcher == null || watcher.isSynced() || clock.getAsLong() - syncUntil >= 0;
+        return watcher == null || watcher.isSynced() || clock.getAsLong() - syncDeadlineNanos >= 0;
     }
 
     @Override
@@ -144,10 +150,10 @@ public sealed class Sources implements LocalNode permits DemoSources {
 
     @Override
     public void awaitNames() throws InterruptedException {
-        if (watcher != null && !watcher.awaitSync(Duration.ofNanos(syncUntil - clock.getAsLong()))) {
+        if (watcher != null && !watcher.awaitSync(remainingSyncTime())) {
             log.warn("No pod list from the API server within --kube.sync-timeout. Continuing without pod names.");
         } else if (stats != null) {
-            stats.awaitFirstAttempt(Duration.ofNanos(syncUntil - clock.getAsLong()));
+            stats.awaitFirstAttempt(remainingSyncTime());
         }
     }
 
@@ -158,20 +164,18 @@ public sealed class Sources implements LocalNode permits DemoSources {
 
     /** Looks for short bursts of CPU usage. Returns the time until the next call, in nanoseconds. */
     long samplePeriods() {
-
         return sampler.samplePeriods();
     }
 
     @Override
     public void tick() {
-
         if (pods != null) {
             podsThread.execute(pods::refresh);
         }
         if (watcher != null) {
             watcher.refresh();
-            if (!warnedWithoutNames && !watcher.isSynced() && isDoneWaitingForNames()) {
-                warnedWithoutNames = true;
+            if (!hasWarnedOfMissingNames && !watcher.isSynced() && isDoneWaitingForNames()) {
+                hasWarnedOfMissingNames = true;
                 log.warn("No pod list from the API server within --kube.sync-timeout. The agent is ready without pod"
                         + " names and keeps trying.");
             }

@@ -8,76 +8,79 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a task at a fixed rate on its own thread, and a short one more often. Late ticks are skipped. A failed tick is counted and the
- * next one runs, unless the JVM has run out of memory.
+ * Runs a task, the tick, at a fixed rate on its own thread, and a short task more often. Late ticks are skipped. A
+ * failed tick is counted and the next one runs, unless the JVM has run out of memory.
+ *
+ * <p>With an interval of 1 s, a tick that begins at 0 s and takes 2.5 s skips two ticks. The next one begins at 3 s.
  */
 final class TickLoop implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TickLoop.class);
-    private static final long CLOSE_MILLIS = 5_000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
 
-    private final Runnable work;
-    private final LongSupplier step;
-    private long stepDue;
+    private final Runnable tick;
+    private final LongSupplier shortTask;
+    private long shortTaskDueNanos;
     private final long intervalNanos;
     private final Thread thread = new Thread(this::run, "tick");
     private final AtomicLong failures = new AtomicLong();
     private final AtomicLong skipped = new AtomicLong();
     private volatile long lagNanos;
-    private volatile long beganAt;
+    private volatile long tickBeganAtNanos;
     private volatile boolean hasTicked;
     private volatile boolean closed;
 
-    /** @param step runs also between ticks, and before the tick if both are due. Returns the nanoseconds until its next run */
-    TickLoop(Duration interval, Runnable work, LongSupplier step) {
-        this.work = work;
-        this.step = step;
+    /** Creates the loop. {@code shortTask} returns the nanoseconds to its next run, and goes first if both are due. */
+    TickLoop(Duration interval, Runnable tick, LongSupplier shortTask) {
+        this.tick = tick;
+        this.shortTask = shortTask;
         intervalNanos = interval.toNanos();
         thread.setDaemon(true);
     }
 
     void start() {
-        beganAt = System.nanoTime();
+        tickBeganAtNanos = System.nanoTime();
         thread.start();
     }
 
     private void run() {
-        long due = System.nanoTime();
-        stepDue = due;
+        long tickDueNanos = System.nanoTime();
+        shortTaskDueNanos = tickDueNanos;
         while (!closed) {
             long now = System.nanoTime();
-            if (now - stepDue >= 0) {
-                attempt(this::step);
+            if (now - shortTaskDueNanos >= 0) {
+                runCatching(this::runShortTask);
             }
-            if (now < due) {
+            if (now < tickDueNanos) {
                 now = System.nanoTime();
-                LockSupport.parkNanos(Math.min(due - now, stepDue - now));
+                LockSupport.parkNanos(Math.min(tickDueNanos - now, shortTaskDueNanos - now));
                 continue;
             }
-            lagNanos = now - due;
-            beganAt = now;
-            if (attempt(work)) {
+            lagNanos = now - tickDueNanos;
+            tickBeganAtNanos = now;
+            if (runCatching(tick)) {
                 hasTicked = true;
             }
-            due += intervalNanos;
-            long late = System.nanoTime() - due;
-            if (late > 0) {
-                long missed = Math.ceilDiv(late, intervalNanos);
-                skipped.addAndGet(missed);
-                due += missed * intervalNanos;
+            tickDueNanos += intervalNanos;
+            long lateNanos = System.nanoTime() - tickDueNanos;
+            if (lateNanos > 0) {
+                long missedTicks = Math.ceilDiv(lateNanos, intervalNanos);
+                skipped.addAndGet(missedTicks);
+                tickDueNanos += missedTicks * intervalNanos;
             }
         }
     }
 
-    private void step() {
-        long due = stepDue;
-        stepDue = due + intervalNanos; // if it fails
-        long next = due + step.getAsLong();
-        stepDue = next - System.nanoTime() > 0
-                ? next
-                : next + System.nanoTime() - due; // does not make up for what it missed
+    private void runShortTask() {
+        long dueNanos = shortTaskDueNanos;
+        shortTaskDueNanos = dueNanos + intervalNanos; // applies if the task throws
+        long nextNanos = dueNanos + shortTask.getAsLong();
+        shortTaskDueNanos = nextNanos - System.nanoTime() > 0
+                ? nextNanos
+                : nextNanos + System.nanoTime() - dueNanos; // missed runs are not repeated
     }
 
-    private boolean attempt(Runnable part) {
+    /** Runs a task, and returns false if it throws. Counts each failure, and logs the first. */
+    private boolean runCatching(Runnable part) {
         try {
             part.run();
             return true;
@@ -92,6 +95,7 @@ final class TickLoop implements AutoCloseable {
         }
     }
 
+    /** Returns how much later than planned the last tick began. */
     double lagSeconds() {
         return lagNanos / 1e9;
     }
@@ -108,9 +112,10 @@ final class TickLoop implements AutoCloseable {
         return hasTicked;
     }
 
-    /** True if the thread lives and the last tick began recently. */
+    /** Returns true if the thread lives, and the last tick began within {@code maxAge} or within ten intervals. */
     boolean isAlive(Duration maxAge) {
-        return thread.isAlive() && System.nanoTime() - beganAt < Math.max(maxAge.toNanos(), 10 * intervalNanos);
+        return thread.isAlive()
+                && System.nanoTime() - tickBeganAtNanos < Math.max(maxAge.toNanos(), 10 * intervalNanos);
     }
 
     @Override
@@ -118,7 +123,7 @@ final class TickLoop implements AutoCloseable {
         closed = true;
         LockSupport.unpark(thread);
         try {
-            thread.join(CLOSE_MILLIS); // limited, because a read may hang in the kernel
+            thread.join(CLOSE_TIMEOUT_MILLIS); // limited, because a read may hang in the kernel
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
