@@ -28,7 +28,7 @@ final class NamespaceCheck {
         isInCgroupNamespace = CgroupRoot.isNamespaced(cgroupfs);
     }
 
-    /** A node of kind has its own cgroup namespace too, but all pods are in it. */
+    /** Returns true if the agent is in a cgroup namespace without pods. The namespace of a kind node has all pods. */
     boolean areCgroupsHidden() {
         return isInCgroupNamespace && tree.kubepodsTrees() == 0;
     }

@@ -8,6 +8,10 @@ import java.util.Map;
 /**
  * The agent's own state, for its metrics.
  *
+ * @param unknownCgroups directories below kubepods whose names are not recognised
+ * @param cappedPods pods with more child cgroups than the agent reads
+ * @param cappedContainers containers with more processes or cgroups than the agent reads
+ * @param containersLeftOut containers that have no series because the heap is full
  * @param lostLogRecords records of the kernel log that were overwritten before they were read; negative if the log is not read
  */
 public record Status(
