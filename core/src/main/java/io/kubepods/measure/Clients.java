@@ -12,7 +12,7 @@ public enum Clients {
     /** The pod is batch work. Its delays do not count, and it may be told to set a CPU limit. */
     NONE;
 
-    /** @param pod null if the API does not have it */
+    /** Returns how likely the pod has clients. Pass null for a pod that the API does not know. */
     public static Clients of(@Nullable Pod pod) {
         if (pod == null || pod.hasClients() || Thresholds.DEFAULT.of(pod).isDelaySetByPod()) {
             return LIKELY;

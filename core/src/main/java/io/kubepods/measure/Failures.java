@@ -10,11 +10,11 @@ import org.slf4j.LoggerFactory;
 public final class Failures {
     private static final Logger log = LoggerFactory.getLogger(Failures.class);
 
-    /** The agent counts as impaired for this long after a failure. Each pod is diagnosed once a minute, so a lasting bug shows without a gap. */
-    private static final long IMPAIRED_NANOS = TimeUnit.MINUTES.toNanos(2);
+    /** How long a failure is recent. Each pod is diagnosed once a minute, so a lasting bug shows without a gap. */
+    private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final LongSupplier clock;
-    private final OncePerHour logged = new OncePerHour();
+    private final OncePerHour logLimiter = new OncePerHour();
     private long count;
     private long failedAt;
 
@@ -31,7 +31,10 @@ public final class Failures {
         }
     }
 
-    /** Throws an {@link OutOfMemoryError} again, because only a restart cures that. A stack overflow or a broken class costs only its step. */
+    /**
+     * Rethrows an {@link OutOfMemoryError}, because only a restart cures it. A stack overflow or a broken class is not
+     * fatal, and costs only its stage.
+     */
     public static void throwIfFatal(Throwable cause) {
         if (cause instanceof OutOfMemoryError fatal) {
             throw fatal;
@@ -42,7 +45,7 @@ public final class Failures {
         throwIfFatal(cause);
         count++;
         failedAt = clock.getAsLong();
-        if (logged.isDue(failedAt)) {
+        if (logLimiter.isDue(failedAt)) {
             log.error(
                     "The diagnosis failed, so drift, problems and new alerts may be missing. The kernel's numbers are not affected. Please report this bug.",
                     cause);
@@ -53,7 +56,8 @@ public final class Failures {
         return count;
     }
 
+    /** Returns true if a stage has failed in the last two minutes. The agent then counts as impaired. */
     public synchronized boolean isRecent() {
-        return count > 0 && clock.getAsLong() - failedAt < IMPAIRED_NANOS;
+        return count > 0 && clock.getAsLong() - failedAt < RECENT_NANOS;
     }
 }

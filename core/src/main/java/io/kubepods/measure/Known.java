@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the read path's markers for unknown values to null. */
+/** Converts the markers for an unknown value, such as {@link Value#ABSENT}, NaN and "", to null. */
 public final class Known {
     private Known() {}
 
-    /** Bytes or a count; null also for "no limit". */
+    /** Returns the bytes or the count; null if the value is negative or means "no limit". */
     public static @Nullable Long amount(long value) {
         return value >= 0 && value != Value.MAX ? value : null;
     }

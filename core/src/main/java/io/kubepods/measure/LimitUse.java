@@ -4,10 +4,8 @@ import io.kubepods.linux.cgroup.Value;
 
 /** Computes the used share of a limit, from 0 to 1, and decides whether it is a problem. */
 public final class LimitUse {
-
-    private static final double NEAR_LIMIT = 0.9;
-
-    private static final double MUCH_CONTENTION = 0.25;
+    private static final double NEAR_LIMIT_SHARE = 0.9;
+    private static final double CROWDED_OUT_SHARE = 0.25;
 
     private LimitUse() {}
 
@@ -18,11 +16,11 @@ public final class LimitUse {
 
     /** True if the used share is so high that the limit may soon be reached. */
     public static boolean isNear(double share) {
-        return share >= NEAR_LIMIT;
+        return share >= NEAR_LIMIT_SHARE;
     }
 
-    /** @param share of the time in which a container waited for CPUs that others used */
+    /** Returns true if a container suffers from waiting for this share of the time, for CPUs that others used. */
     public static boolean isCrowdedOut(double share) {
-        return share >= MUCH_CONTENTION;
+        return share >= CROWDED_OUT_SHARE;
     }
 }
