@@ -3,15 +3,15 @@ package io.kubepods.measure.limits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How close a container is to its other limits, now or just before its end. Null means unknown. The state file stores these records, so a new
- * component must be nullable.
+ * How close a container is to its limits of open files and threads, now or just before its termination. Null means
+ * unknown. The state file stores these records, so a new component must be nullable.
  *
- * @param openFiles of the process that is closest to its limit
+ * @param openFiles the open files of the process that is closest to its limit
  * @param uncheckedFiles why the open files of some processes are unknown
- * @param threadLimit its own pids.max
- * @param shmemBytes its files in tmpfs and its shared memory; only before an end
- * @param unwrittenBytes its page cache that was dirty or under writeback; only before an end
- * @param zombies only near a limit of threads
+ * @param threadLimit the container's own pids.max
+ * @param shmemBytes the container's files in tmpfs and its shared memory; only before a termination
+ * @param unwrittenBytes the page cache that was dirty or under writeback; only before a termination
+ * @param zombies the number of zombie processes; only near a limit of threads
  */
 public record Limits(
         @Nullable OpenFiles openFiles,
@@ -24,7 +24,7 @@ public record Limits(
         @Nullable Long zombies) {
     public static final Limits UNKNOWN = new Limits(null, null, null, null, null, null, null, null);
 
-    /** @param limit the soft RLIMIT_NOFILE */
+    /** The number of files that one process has open, with its soft and its hard RLIMIT_NOFILE. */
     public record OpenFiles(
             String command,
             int pid,
@@ -36,8 +36,8 @@ public record Limits(
      * New threads or processes that the kernel has refused.
      *
      * @param level whose pids.max it was: {@link #CONTAINER}, {@link #POD} or {@link #NODE}
-     * @param isOwn true if this container asked for them. Otherwise it may have been any container below that limit.
-     * @param secondsAgo of the last one; null if it was before the agent started
+     * @param isOwn true if this container was refused. Otherwise it may have been any container below that limit.
+     * @param secondsAgo the age of the last refusal; null if it was before the agent started
      */
     public record Refusal(
             @Nullable String level,

@@ -1,4 +1,4 @@
-/** Open files, threads and /dev/shm as reports and the record of an end have them. The diagnosis measures them. */
+/** Records of open files, threads and /dev/shm, for reports and terminations. The diagnosis measures the values. */
 @NullMarked
 package io.kubepods.measure.limits;
 
