@@ -5,12 +5,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reading of the kubelet's summary.
+ * The disk usage of the node and its pods, from one reading of the kubelet's summary.
  *
- * @param whyUnknown "" if it was read
+ * @param whyUnknown why there are no values; "" if the summary was read
  * @param enforcesLimits false if the kubelet's localStorageCapacityIsolation is off
  * @param hasImageDisk true if images have a disk of their own
- * @param pods by uid
+ * @param pods the disk usage of each pod, by uid
  * @param departed the last measurements of pods that have recently ended, by uid
  * @param before the previous reading; null for the first
  */
@@ -32,7 +32,7 @@ public record DiskSpace(
         return new DiskSpace(whyUnknown, enforcesLimits, hasImageDisk, disks, pods, departed, null);
     }
 
-    /** False if the kubelet never evicts this pod for its own limits. */
+    /** Returns true if the kubelet would evict this pod for exceeding its own storage limits. */
     public boolean enforcesLimitsOf(PodDisk pod) {
         return enforcesLimits && !pod.priority().isCritical();
     }

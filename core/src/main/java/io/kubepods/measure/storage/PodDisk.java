@@ -28,14 +28,14 @@ public record PodDisk(
         EMPTY_DIR
     }
 
-    /** @param name of the container or volume */
+    /** The disk usage of one container's layer or logs, or of one volume. The name is the container's or volume's. */
     public record Part(Kind kind, String name, Use use) {}
 
     /**
-     * A claim or a memory volume.
+     * A volume of a fixed size: a persistent volume claim or a memory volume.
      *
      * @param claim "" for a memory volume
-     * @param size without the blocks that only root may use
+     * @param size the size in bytes, without the blocks that only root may use
      * @param maxInodes 0 if the file system has no such limit
      */
     public record FixedVolume(String name, String claim, Use use, long size, Use inodes, long maxInodes) {}

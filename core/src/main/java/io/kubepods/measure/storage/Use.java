@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * An amount of bytes or inodes, with its growth.
  *
- * @param perSecond 0 unless it grows steadily
- * @param seconds for how long it has grown
+ * @param perSecond the growth in a second; 0 unless the amount grows steadily
+ * @param seconds for how long the amount has grown
  */
 public record Use(long amount, double perSecond, long seconds) {
     public static final Use NONE = new Use(0, 0, 0);
 
-    /** When the amount reaches a limit at this rate. */
+    /** The time left until the amount reaches a limit at its current rate, and how urgent that is. */
     public record Outlook(Duration left, Urgency urgency) {
         public boolean isWarning() {
             return urgency == Urgency.WARNING;
@@ -28,11 +28,10 @@ public record Use(long amount, double perSecond, long seconds) {
         return new Use(amount, 0, 0);
     }
 
-    /** Returns null if it does not grow, or if the limit is too far away. */
+    /** Returns when the amount reaches this limit; null if the amount does not grow, or the limit is too far away. */
     public @Nullable Outlook outlook(long limit) {
-        double left = Math.max(0, limit - amount) / perSecond;
-
-        Urgency urgency = perSecond > 0 && limit > 0 ? Urgency.of(seconds, left, (double) amount / limit) : null;
-        return urgency == null ? null : new Outlook(Duration.ofSeconds((long) left), urgency);
+        double secondsLeft = Math.max(0, limit - amount) / perSecond;
+        Urgency urgency = perSecond > 0 && limit > 0 ? Urgency.of(seconds, secondsLeft, (double) amount / limit) : null;
+        return urgency == null ? null : new Outlook(Duration.ofSeconds((long) secondsLeft), urgency);
     }
 }
