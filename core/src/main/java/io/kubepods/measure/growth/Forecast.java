@@ -3,10 +3,11 @@ package io.kubepods.measure.growth;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a container's memory reaches a limit if it keeps growing.
+ * Predicts when a container's memory reaches a limit if it keeps growing. For example, memory with 600 MB of room that
+ * grows by 1 MB a second has 600 seconds left.
  *
- * @param isAgain true if it grew about as fast before its last OOM kill
- * @param bound the program's option at which the growth should stop. The room is then that below it
+ * @param isAgain true if the memory grew about as fast before the container's last OOM kill
+ * @param bound the program's option that should stop the growth, if any. The room is then measured up to that bound
  * @param isLevel true if the growth has paused, so that {@code secondsLeft} is no forecast
  */
 public record Forecast(
@@ -25,7 +26,7 @@ public record Forecast(
     }
 
     /**
-     * What is left below one limit.
+     * The memory that is left below one limit.
      *
      * @param othersBytesPerSecond the growth of other containers below the same limit
      */
@@ -36,34 +37,37 @@ public record Forecast(
     }
 
     /**
+     * Returns the forecast for one limit; null if the growth is too young or too slow to say anything about the limit.
+     *
      * @param beforeKill the growth that led to the container's last OOM kill
-     * @return null if the growth is too young or too small to say anything about that limit
      */
     public static @Nullable Forecast of(Trend trend, Room room, @Nullable Trend beforeKill) {
-        long free = Math.max(0, room.freeBytes);
-        long left = Math.round(free / (trend.bytesPerSecond() + room.othersBytesPerSecond));
+        long freeBytes = Math.max(0, room.freeBytes);
+        long secondsLeft = Math.round(freeBytes / (trend.bytesPerSecond() + room.othersBytesPerSecond));
         boolean isAgain = beforeKill != null
                 && trend.bytesPerSecond() < 2 * beforeKill.bytesPerSecond()
                 && beforeKill.bytesPerSecond() < 2 * trend.bytesPerSecond();
         if (isAgain) {
-            return new Forecast(trend, room, left, Urgency.WARNING, true, null, false);
+            return new Forecast(trend, room, secondsLeft, Urgency.WARNING, /* isAgain= */ true, null, false);
         }
-        Urgency urgency = Urgency.of(trend.seconds(), (double) left, 1 - (double) free / room.limitBytes);
+        Urgency urgency = Urgency.of(trend.seconds(), (double) secondsLeft, 1 - (double) freeBytes / room.limitBytes);
         if (urgency == null) {
             return null;
         }
-        return new Forecast(trend, room, left, trend.mayGrowBy(free) ? urgency : Urgency.DISTANT, false, null, false);
+        Urgency withSlowdown = trend.mayGrowBy(freeBytes) ? urgency : Urgency.DISTANT;
+        return new Forecast(trend, room, secondsLeft, withSlowdown, /* isAgain= */ false, null, false);
     }
 
-    /** For growth that an option of the program should stop before any limit. */
+    /** Returns the forecast for growth that an option of the program should stop before any limit. */
     public static Forecast towards(Trend trend, String option, long boundBytes) {
         Room room = Room.ofContainer(trend, boundBytes);
         return new Forecast(
                 trend, room, trend.secondsFor(Math.max(0, room.freeBytes)), Urgency.DISTANT, false, option, false);
     }
 
+    /** Returns a copy that says that the growth has paused. */
     public Forecast levelledOff() {
-        return new Forecast(trend, room, secondsLeft, urgency, isAgain, bound, true);
+        return new Forecast(trend, room, secondsLeft, urgency, isAgain, bound, /* isLevel= */ true);
     }
 
     public boolean isWarning() {

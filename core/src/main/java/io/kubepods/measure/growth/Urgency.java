@@ -8,30 +8,31 @@ public enum Urgency {
     DISTANT,
     /** The limit is near in time, but the growth is so young that it may be a warm-up. */
     UNCLEAR,
+    /** The growth has outlasted a warm-up, at least half of the limit is used, and the limit is near in time. */
     WARNING;
 
-    /** Most programs grow for a few minutes after their start. */
+    /** The shortest growth that can be {@link #DISTANT}. Most programs grow for a few minutes after their start. */
     public static final long MIN_SECONDS = 300;
 
-    /** A cache that fills looks like a leak until it is full, and so does a batch until it is done. Most stop within this time. */
+    /** The shortest growth for a warning. A filling cache or a batch looks like a leak, but most stop by then. */
     private static final long WARM_UP_SECONDS = 1_800;
 
     private static final long SOON_SECONDS = 1_800;
 
-    /** Nothing is said about a time further ahead than the length of the growth, multiplied by this. */
-    private static final int REACH = 20;
+    /** A forecast looks ahead at most this many times as long as the growth has lasted. */
+    private static final int MAX_FORECAST_FACTOR = 20;
 
     /**
-     * @param used the share of the limit
-     * @return null if the growth is too young or too small to say anything about that limit
+     * Returns the urgency; null if the growth is too young or too slow to say anything about the limit. For example,
+     * with 60 % of the limit used and 20 minutes left, growth of an hour is a warning. Growth of ten minutes is
+     * unclear.
      */
-    public static @Nullable Urgency of(long grownSeconds, double secondsLeft, double used) {
-        if (secondsLeft > REACH * grownSeconds) {
+    public static @Nullable Urgency of(long grownSeconds, double secondsLeft, double usedShare) {
+        if (secondsLeft > MAX_FORECAST_FACTOR * grownSeconds) {
             return null;
         }
-        if (grownSeconds >= WARM_UP_SECONDS
-                && used >= 0.5
-                && secondsLeft <= Math.max(SOON_SECONDS, grownSeconds / 3.0)) {
+        boolean isLimitNear = secondsLeft <= Math.max(SOON_SECONDS, grownSeconds / 3.0);
+        if (grownSeconds >= WARM_UP_SECONDS && usedShare >= 0.5 && isLimitNear) {
             return WARNING;
         }
         if (secondsLeft <= Math.min(SOON_SECONDS, 4 * grownSeconds)) {
