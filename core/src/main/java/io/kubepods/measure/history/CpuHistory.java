@@ -4,8 +4,9 @@ import io.kubepods.linux.cgroup.Value;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The CPU usage of a container and its share of throttled periods in the last ten minutes, one value for each ten seconds. Periods count
- * in which its own CPU limit or its pod's held it back.
+ * Keeps a container's CPU usage and its share of throttled periods for ten minutes, one value for each span of ten
+ * seconds. The share is that of its own quota or of its pod's, whichever is higher. For example, a span with 2 s of CPU
+ * time in which 30 of 100 periods are throttled has 0.2 cores and a share of 0.3.
  */
 public final class CpuHistory {
     /** The number of ten-second spans. */
@@ -22,38 +23,40 @@ public final class CpuHistory {
     private final Ring throttled = new Ring();
     /** The share of throttled periods in the current span so far. */
     private float throttledNow = Float.NaN;
-    /** The number of the current span, counted from zero on the clock. The next five fields have the values at its start. */
+    /** The number of the current span, counted from zero on the clock. */
     private long span;
 
+    // The values at the start of the current span.
     private long beginTime;
-    private long beginUsage = Value.ABSENT;
-    private long beginWait;
-    private final Periods own = new Periods();
-    private final Periods pods = new Periods();
+    private long beginUsageMicros = Value.ABSENT;
+    private long beginWaitMicros;
+    private final Periods ownPeriods = new Periods();
+    private final Periods podsPeriods = new Periods();
+
     private long lastTime;
-    private long lastUsage;
+    private long lastUsageMicros;
 
     /** The counters of one quota at the start of the current span. */
     private static final class Periods {
-        private long ran = Value.ABSENT;
+        private long periodsAtBegin = Value.ABSENT;
         private long throttled;
 
         void begin(long nrPeriods, long nrThrottled) {
-            ran = nrPeriods;
+            periodsAtBegin = nrPeriods;
             throttled = nrThrottled;
         }
 
-        /** The share of throttled periods since then; NaN if no period ran. */
+        /** Returns the share of throttled periods since {@link #begin}; NaN if no period ran. */
         float share(long nrPeriods, long nrThrottled) {
-            boolean isKnown = ran != Value.ABSENT && nrPeriods > ran && nrThrottled >= throttled;
-            return isKnown ? Math.min(1, (float) (nrThrottled - throttled) / (nrPeriods - ran)) : Float.NaN;
+            boolean isKnown = periodsAtBegin != Value.ABSENT && nrPeriods > periodsAtBegin && nrThrottled >= throttled;
+            return isKnown ? Math.min(1, (float) (nrThrottled - throttled) / (nrPeriods - periodsAtBegin)) : Float.NaN;
         }
     }
 
     /**
      * Adds the values of a tick, each {@link Value#ABSENT} if it could not be read.
      *
-     * @param podPeriods of the pod's quota; {@link Value#ABSENT} if it cannot hold back a container that stays within its own limit
+     * @param podPeriods the periods of the pod's quota; absent if it cannot throttle a container within its own limit
      * @param waitMicros time in which one of the two quotas held the container back
      */
     public void tick(
@@ -67,35 +70,37 @@ public final class CpuHistory {
         if (usageMicros == Value.ABSENT) {
             return; // the next tick continues the current span, which is dropped if it gets too long
         }
-        long next = Math.floorDiv(now, SPAN_NANOS);
-        boolean isFirst = beginUsage == Value.ABSENT;
-        float byPod = pods.share(podPeriods, podThrottled);
-        float byOwn = own.share(nrPeriods, nrThrottled);
-        byPod = waitMicros - beginWait < MIN_WAIT_MICROS ? 0 * byPod : byPod;
+        long spanOfTick = Math.floorDiv(now, SPAN_NANOS);
+        boolean isFirst = beginUsageMicros == Value.ABSENT;
+        float byPod = podsPeriods.share(podPeriods, podThrottled);
+        float byOwn = ownPeriods.share(nrPeriods, nrThrottled);
+        boolean isIdle = waitMicros - beginWaitMicros < MIN_WAIT_MICROS;
+        byPod = isIdle ? 0 * byPod : byPod; // NaN stays NaN
         throttledNow = byPod > byOwn || Float.isNaN(byOwn) ? byPod : byOwn;
-        if (isFirst || next != span || usageMicros < lastUsage) {
+        boolean hasUsageFallen = usageMicros < lastUsageMicros;
+        if (isFirst || spanOfTick != span || hasUsageFallen) {
             // Usage over more than two spans cannot be assigned to one of them.
-            if (!isFirst && usageMicros >= lastUsage && now - beginTime <= 2 * SPAN_NANOS && now > beginTime) {
+            if (!isFirst && !hasUsageFallen && now - beginTime <= 2 * SPAN_NANOS && now > beginTime) {
                 throttled.add(span, throttledNow);
-                cores.add(span, (float) ((usageMicros - beginUsage) * NANOS_PER_MICRO / (now - beginTime)));
+                cores.add(span, (float) ((usageMicros - beginUsageMicros) * NANOS_PER_MICRO / (now - beginTime)));
             }
             throttledNow = Float.NaN;
-            span = next;
+            span = spanOfTick;
             beginTime = now;
-            beginUsage = usageMicros;
-            beginWait = waitMicros;
-            own.begin(nrPeriods, nrThrottled);
-            pods.begin(podPeriods, podThrottled);
+            beginUsageMicros = usageMicros;
+            beginWaitMicros = waitMicros;
+            ownPeriods.begin(nrPeriods, nrThrottled);
+            podsPeriods.begin(podPeriods, podThrottled);
         }
         lastTime = now;
-        lastUsage = usageMicros;
+        lastUsageMicros = usageMicros;
     }
 
     /** Cores used in the current span, or in the previous one if the current span is younger than a second; NaN if unknown. */
     public double coresNow() {
-        long time = lastTime - beginTime;
-        if (beginUsage != Value.ABSENT && time >= TimeUnit.SECONDS.toNanos(1)) {
-            return (lastUsage - beginUsage) * NANOS_PER_MICRO / time;
+        long elapsedNanos = lastTime - beginTime;
+        if (beginUsageMicros != Value.ABSENT && elapsedNanos >= TimeUnit.SECONDS.toNanos(1)) {
+            return (lastUsageMicros - beginUsageMicros) * NANOS_PER_MICRO / elapsedNanos;
         }
         return cores.get(span - 1);
     }
@@ -122,6 +127,7 @@ public final class CpuHistory {
         return series(throttled, throttledNow, 100, endNanos);
     }
 
+    /** Returns the completed spans and then the current one, each value multiplied by the factor. */
     private Series series(Ring completed, double current, int factor, long endNanos) {
         Series.Builder series = new Series.Builder(endNanos);
         for (long each = span - SPANS; each < span; each++) {
@@ -134,8 +140,8 @@ public final class CpuHistory {
     }
 
     /**
-     * A value has the time of the end of its span. The span in which the series ends is cut there, and not dropped: a
-     * kill is often recorded some ticks later, and a young container has no other span.
+     * Returns the time of a span's value, which is the end of the span. The span in which the series ends is cut there,
+     * and not dropped: a kill is often recorded some ticks later, and a young container has no other span.
      */
     private static long timeOf(long span, long spanEndNanos, long endNanos) {
         return span * SPAN_NANOS <= endNanos ? Math.min(spanEndNanos, endNanos) : spanEndNanos;

@@ -4,25 +4,25 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** How much a counter has risen in the last 60 to 70 minutes. */
+/** Computes how much a counter has risen in the last 60 to 70 minutes. After the values 5, 7 and 10, that is 5. */
 public final class HourlyIncrease {
     private static final long SPAN_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final int SPANS = 7;
 
     private final int[] increases = new int[SPANS];
-    private long span = Long.MIN_VALUE;
-    private long last = -1;
+    private long lastSpan = Long.MIN_VALUE;
+    private long lastCounter = -1; // negative before the first value
 
     public void add(long now, long counter) {
-        long current = Math.floorDiv(now, SPAN_NANOS);
-        for (long each = Math.max(span, current - SPANS) + 1; each <= current; each++) {
-            increases[Math.floorMod(each, SPANS)] = 0;
+        long currentSpan = Math.floorDiv(now, SPAN_NANOS);
+        for (long newSpan = Math.max(lastSpan, currentSpan - SPANS) + 1; newSpan <= currentSpan; newSpan++) {
+            increases[Math.floorMod(newSpan, SPANS)] = 0;
         }
-        span = current;
-        if (last >= 0) {
-            increases[Math.floorMod(current, SPANS)] += (int) (counter - last);
+        lastSpan = currentSpan;
+        if (lastCounter >= 0) {
+            increases[Math.floorMod(currentSpan, SPANS)] += (int) (counter - lastCounter);
         }
-        last = counter;
+        lastCounter = counter;
     }
 
     public void clear() {

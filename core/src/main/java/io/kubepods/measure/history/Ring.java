@@ -7,36 +7,37 @@ final class Ring {
     private static final float[] EMPTY = {};
 
     private float[] values = EMPTY;
-    private long newest;
+    private long newestSlot;
 
-    /** Keeps the higher value if the slot already has one. NaN means unknown. */
+    /** Stores a value, unless the slot has a higher one or is too old. Ignores NaN, which means unknown. */
     void add(long slot, float value) {
         if (Float.isNaN(value)) {
             return;
         }
         if (values.length == 0) {
             values = new float[SLOTS];
-            newest = slot - SLOTS;
+            newestSlot = slot - SLOTS;
         }
-        for (long skipped = Math.max(newest, slot - SLOTS) + 1; skipped <= slot; skipped++) {
+        for (long skipped = Math.max(newestSlot, slot - SLOTS) + 1; skipped <= slot; skipped++) {
             values[Math.floorMod(skipped, SLOTS)] = Float.NaN;
         }
-        newest = Math.max(newest, slot);
-        if (has(slot) && !(get(slot) >= value)) {
+        newestSlot = Math.max(newestSlot, slot);
+        if (has(slot) && !(get(slot) >= value)) { // also true if the slot has NaN
             values[Math.floorMod(slot, SLOTS)] = value;
         }
     }
 
-    /** NaN if the slot has no value. */
+    /** Returns the slot's value; NaN if it has none. */
     float get(long slot) {
         return has(slot) ? values[Math.floorMod(slot, SLOTS)] : Float.NaN;
     }
 
+    /** Returns the number of the oldest slot in the ring. */
     long oldest() {
-        return newest - SLOTS + 1;
+        return newestSlot - SLOTS + 1;
     }
 
     private boolean has(long slot) {
-        return values.length > 0 && oldest() <= slot && slot <= newest;
+        return values.length > 0 && oldest() <= slot && slot <= newestSlot;
     }
 }

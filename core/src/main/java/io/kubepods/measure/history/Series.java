@@ -5,12 +5,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The known values before some time, oldest first. Most series cover ten minutes. */
+/** Values with their age in seconds before the end of the series, oldest first. Most series cover ten minutes. */
 @SuppressWarnings("ArrayRecordComponent") // a third of the size of lists, and never changed
 public record Series(int[] secondsAgo, long[] values) {
     public static final int SECONDS = 600;
 
-    /** Longer than the time between two reads of a calm cgroup. */
+    /** How far {@link #indexOfLastPeak} looks back. It is longer than the time between two reads of a calm cgroup. */
     private static final int PEAK_SECONDS = 12;
 
     public Series {
@@ -23,7 +23,7 @@ public record Series(int[] secondsAgo, long[] values) {
         return values.length;
     }
 
-    /** The position of the newest value that is at least this old; 0 if there is none. */
+    /** Returns the index of the newest value that is at least this old; 0 if there is none. */
     public int indexBefore(int seconds) {
         int index = 0;
         while (index + 1 < size() && secondsAgo[index + 1] >= seconds) {
@@ -32,12 +32,12 @@ public record Series(int[] secondsAgo, long[] values) {
         return index;
     }
 
-    /** The position of the lowest value in this range, the newest of equal ones. */
+    /** Returns the index of the lowest value in this range, the newest of equal ones. */
     public int indexOfMin(int from, int toInclusive) {
         return IntStream.rangeClosed(from, toInclusive).reduce(from, (a, b) -> values[b] <= values[a] ? b : a);
     }
 
-    /** The position of the highest value shortly before the last one, which may have been read after the processes had ended. */
+    /** Returns the index of the highest value of the last 12 s. The last value may be from after the exit. */
     public int indexOfLastPeak() {
         int last = size() - 1;
         return IntStream.range(0, last)
@@ -60,17 +60,17 @@ public record Series(int[] secondsAgo, long[] values) {
     static final class Builder {
         private final IntStream.Builder secondsAgo = IntStream.builder();
         private final LongStream.Builder values = LongStream.builder();
-        private final long end;
+        private final long endNanos;
 
         Builder(long endNanos) {
-            end = endNanos;
+            this.endNanos = endNanos;
         }
 
-        /** Skips unknown values, and those outside the ten minutes. The API rounds times down, so one more second counts. */
+        /** Adds a value, unless it is NaN or outside the ten minutes. */
         void add(long nanos, double value) {
-            long age = Math.round((end - nanos) / 1e9);
-            if (!Double.isNaN(value) && age >= -1 && age <= SECONDS) {
-                secondsAgo.add((int) Math.max(0, age));
+            long ageSeconds = Math.round((endNanos - nanos) / 1e9);
+            if (!Double.isNaN(value) && ageSeconds >= -1 && ageSeconds <= SECONDS) { // -1: the API rounds times down
+                secondsAgo.add((int) Math.max(0, ageSeconds));
                 values.add(Math.round(value));
             }
         }

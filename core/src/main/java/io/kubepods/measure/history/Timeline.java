@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The last ten minutes of one instance of a container. Limits are the kernel's, and null if there is none.
  *
  * @param end the time that the series count back from
- * @param millicores averages of ten seconds
- * @param throttledPercent shares of the periods in ten seconds
+ * @param millicores the CPU usage, in averages of ten seconds
+ * @param throttledPercent the throttled periods in each ten seconds, in percent
  * @param floorBytes the memory that cannot be reclaimed, in even steps; null unless it has grown steadily for more than ten minutes
  */
 public record Timeline(

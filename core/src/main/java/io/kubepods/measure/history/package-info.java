@@ -1,4 +1,4 @@
-/** The last ten minutes of a cgroup, in rings of a fixed size: numbers in, series out. */
+/** Keeps a cgroup's recent values in rings of a fixed size. A <em>span</em> or <em>slot</em> is a fixed interval. */
 @NullMarked
 package io.kubepods.measure.history;
 
