@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A network interface of the node or of a pod.
  *
- * @param pod null for the node's own
+ * @param pod null for an interface of the node
  * @param sandbox the pod's sandbox container; null if it has none
  */
 public record InterfaceState(

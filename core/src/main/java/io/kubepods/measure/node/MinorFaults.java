@@ -7,16 +7,16 @@ import io.kubepods.linux.cgroup.Value;
  * raises pgmajfault before it reads the page, and pgfault afterwards (filemap_fault and mm_account_fault, Linux 6.12).
  */
 final class MinorFaults {
-    private long lastAll;
-    private long highest;
+    private long lastAllFaults;
+    private long highestMinorFaults;
 
-    /** Returns a count that falls only if the kernel has reset its counters; {@link Value#ABSENT} if one of them is absent. */
-    long update(long all, long major) {
-        if (all < 0 || major < 0) {
+    /** Returns the minor faults, which fall only after a reset; {@link Value#ABSENT} if a counter is absent. */
+    long update(long allFaults, long majorFaults) {
+        if (allFaults < 0 || majorFaults < 0) {
             return Value.ABSENT;
         }
-        highest = Math.max(all < lastAll ? 0 : highest, all - major);
-        lastAll = all;
-        return highest;
+        highestMinorFaults = Math.max(allFaults < lastAllFaults ? 0 : highestMinorFaults, allFaults - majorFaults);
+        lastAllFaults = allFaults;
+        return highestMinorFaults;
     }
 }

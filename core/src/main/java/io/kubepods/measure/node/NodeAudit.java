@@ -15,7 +15,7 @@ import io.kubepods.model.kubelet.QosClass;
 final class NodeAudit {
     private NodeAudit() {}
 
-    /** A failure drops all results, so that no series shows an outdated one. The next sample tries again. */
+    /** Audits the node. A failure drops all results, so that no series shows an old one. The next sample retries. */
     static void check(Auditor auditor, NodeModel model, Slices slices, PodSource source, Failures failures, long now) {
         try {
             compare(auditor, model, slices, source, now);
@@ -39,7 +39,8 @@ final class NodeAudit {
         Cgroup kubepods = slices.ownTree();
         for (SliceState slice : slices.shown()) {
             Cgroup cgroup = slice.cgroup();
-            if (cgroup == kubepods || (cgroup.parent() == kubepods && cgroup.role() == CgroupName.Role.QOS)) {
+            boolean isOwnQosSlice = cgroup.parent() == kubepods && cgroup.role() == CgroupName.Role.QOS;
+            if (cgroup == kubepods || isOwnQosSlice) {
                 auditor.checkSlice(slice.audit(), cgroup, status, model.pods(), pendingMillis, now);
             }
         }
@@ -50,10 +51,9 @@ final class NodeAudit {
         long millis = 0;
         for (Pod pod : source.all()) {
             PodSpec spec = pod.info().spec();
-            if ((spec.isKnown() || spec.isTooLarge())
-                    && !spec.terminating()
-                    && QosClass.of(spec) == QosClass.BURSTABLE
-                    && model.findPod(pod.uid()) == null) {
+            boolean hasSpec = spec.isKnown() || spec.isTooLarge();
+            boolean isLiveBurstable = hasSpec && !spec.terminating() && QosClass.of(spec) == QosClass.BURSTABLE;
+            if (isLiveBurstable && model.findPod(pod.uid()) == null) {
                 if (spec.isTooLarge()) {
                     return -1;
                 }

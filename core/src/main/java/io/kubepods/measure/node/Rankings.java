@@ -11,9 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The order in which the kubelet would evict this node's pods now, and in which the kernel would kill its containers.
- */
+/** Computes the order in which the kubelet would evict this node's pods, and the kernel would kill its containers. */
 public final class Rankings {
     private static final Comparator<ContainerState> WORST_FIRST = Comparator.comparingLong(ContainerState::badness)
             .thenComparingLong(container -> container.cgroup().id())
@@ -21,16 +19,16 @@ public final class Rankings {
 
     private Rankings() {}
 
-    /** Ranks the pods, given by uid, that the API has named. The requests of the others are unknown. */
+    /** Sets each pod's eviction rank. The keys are uids. A pod with unknown requests gets no rank. */
     static void rankForEviction(Map<String, PodState> pods) {
         List<Candidate> candidates = new ArrayList<>();
         for (PodState pod : pods.values()) {
             pod.setEvictionRank(0);
-            Pod named = pod.fromApi();
+            Pod apiPod = pod.fromApi();
             Cgroup cgroup = pod.cgroup();
-            if (named != null
+            if (apiPod != null
                     && cgroup != null
-                    && !named.info().hasEnded()
+                    && !apiPod.info().hasEnded()
                     && !pod.spec().isTooLarge()) {
                 candidates.add(new Candidate(
                         pod.uid(),
@@ -49,8 +47,9 @@ public final class Rankings {
     }
 
     /**
-     * The kubelet has no stats for a pod without a running container, and evicts such pods first (listPodStatsPartiallyFromCRI and
-     * removeTerminatedContainers of pkg/kubelet/stats/cri_stats_provider.go; seen with 1.34).
+     * Returns true if the kubelet has stats for the pod. It has none for a pod without a running container, and evicts
+     * such pods first (listPodStatsPartiallyFromCRI and removeTerminatedContainers of
+     * pkg/kubelet/stats/cri_stats_provider.go; seen with 1.34).
      */
     private static boolean hasStats(PodState pod) {
         return !pod.nothingRuns()

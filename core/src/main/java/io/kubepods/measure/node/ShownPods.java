@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  * <p>A series never goes back to an older pod or container whose cgroup has stayed. Prometheus would add that one's whole counters again.
  */
 final class ShownPods {
-    private static final Comparator<PodState> BY_AGE = Comparator.comparingLong(ShownPods::id);
+    private static final Comparator<PodState> BY_AGE = Comparator.comparingLong(ShownPods::cgroupId);
 
-    /** The last is exported. If two pods share a name, it is that of the exported pod, so that their values are never mixed. */
-    private static final Comparator<ContainerState> BY_USE = Comparator.comparing(ContainerState::pod, BY_AGE)
+    /** Sorts the container to export last. The newer pod wins, so that the values of two pods are never mixed. */
+    private static final Comparator<ContainerState> BY_PREFERENCE = Comparator.comparing(ContainerState::pod, BY_AGE)
             .thenComparing(ContainerState::isCurrent)
             .thenComparingLong(container -> container.cgroup().id());
 
     private final List<PodState> allPods;
     private final List<ContainerState> allContainers;
 
-    /** By {@code namespace/name}. */
+    /** The pods by {@code namespace/name}. */
     private final Map<String, List<PodState>> byName = new HashMap<>();
 
     /** The key under which each pod is in {@link #byName}. */
@@ -38,7 +38,7 @@ final class ShownPods {
     private @Nullable List<ContainerState> containers;
     private @Nullable List<ContainerState> sandboxes;
 
-    /** The lists are the model's own. */
+    /** Takes the model's own lists, and sees their later changes. */
     ShownPods(List<PodState> allPods, List<ContainerState> allContainers) {
         this.allPods = allPods;
         this.allContainers = allContainers;
@@ -68,19 +68,19 @@ final class ShownPods {
     }
 
     /**
-     * Call after a pod's names or cgroups have changed, also after its last cgroup was deleted.
+     * Chooses again among the pods with this pod's name. Call after its names or cgroups have changed or were deleted.
      *
-     * @param changed gets this pod and the others of its name
+     * @param changed receives this pod, and the other pods with its old or new name
      */
     void update(PodState pod, List<PodState> changed) {
         String name = pod.isEmpty() ? null : pod.toString();
-        String before = name == null ? names.remove(pod) : names.put(pod, name);
-        if (!Objects.equals(before, name)) {
-            if (before != null) {
-                List<PodState> others = withName(before);
+        String oldName = name == null ? names.remove(pod) : names.put(pod, name);
+        if (!Objects.equals(oldName, name)) {
+            if (oldName != null) {
+                List<PodState> others = withName(oldName);
                 others.remove(pod);
                 choose(others, changed);
-                byName.remove(before, List.of());
+                byName.remove(oldName, List.of()); // only if no pod is left
             }
             if (name != null) {
                 withName(name).add(pod);
@@ -106,6 +106,7 @@ final class ShownPods {
         changed.addAll(sameName);
     }
 
+    /** Shows the newest pod that has a cgroup and was never replaced. Marks the older ones as replaced. */
     private static void choosePod(List<PodState> sameName) {
         List<PodState> candidates = sameName.stream()
                 .filter(pod -> pod.cgroup() != null && !pod.isReplaced())
@@ -115,6 +116,7 @@ final class ShownPods {
         sameName.forEach(pod -> pod.setShown(pod == newest));
     }
 
+    /** Shows one container for each container name in these pods. */
     private static void chooseContainers(List<PodState> sameName) {
         Map<String, ContainerState> newest = new HashMap<>();
         for (PodState pod : sameName) {
@@ -131,16 +133,16 @@ final class ShownPods {
         newest.values().forEach(container -> container.setShown(true));
     }
 
-    /** Returns the newer container. */
+    /** Returns the preferred one of two containers with one name. Marks the other as replaced, if both are named. */
     private static ContainerState replaceOlder(ContainerState one, ContainerState other) {
-        boolean isOneNewer = BY_USE.compare(one, other) >= 0;
-        if (one.isNamed() && other.isNamed()) { // otherwise only their ids begin alike
+        boolean isOneNewer = BY_PREFERENCE.compare(one, other) >= 0;
+        if (one.isNamed() && other.isNamed()) { // unnamed ones only share the first digits of their ids
             (isOneNewer ? other : one).markReplaced();
         }
         return isOneNewer ? one : other;
     }
 
-    private static long id(PodState pod) {
+    private static long cgroupId(PodState pod) {
         Cgroup cgroup = pod.cgroup();
         return cgroup == null ? 0 : cgroup.id();
     }

@@ -14,12 +14,9 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The roots of kubepods trees and their QoS slices. One tree belongs to this node; slices of other trees are labelled with their
- * path.
- */
+/** The roots of kubepods trees and their QoS slices. One tree is this node's. Other slices get their path as label. */
 final class Slices {
-    /** A difference counts as drift after this time. The kubelet writes the files of the slices every minute. */
+    /** The time after which a difference counts as drift. The kubelet writes the files of the slices every minute. */
     private static final long CONFIRMED_AFTER_NANOS = 90_000_000_000L;
 
     private final List<Cgroup> all = new ArrayList<>();
@@ -41,9 +38,12 @@ final class Slices {
         return ownTree;
     }
 
-    /** The kubelet's systemd driver ends each directory name with {@code .slice}. */
+    /** Returns the kubelet's cgroup driver; "" without a tree. systemd ends each directory name with .slice. */
     String cgroupDriver() {
-        return ownTree == null ? "" : ownTree.path().endsWith(".slice") ? "systemd" : "cgroupfs";
+        if (ownTree == null) {
+            return "";
+        }
+        return ownTree.path().endsWith(".slice") ? "systemd" : "cgroupfs";
     }
 
     /**
@@ -56,8 +56,8 @@ final class Slices {
         audits.keySet().retainAll(all);
         Map<String, SliceState> byLabel = new LinkedHashMap<>();
         for (Cgroup slice : all) {
-            boolean own = slice == ownTree || slice.parent() == ownTree;
-            String label = own ? label(slice) : slice.path();
+            boolean isOwn = slice == ownTree || slice.parent() == ownTree;
+            String label = isOwn ? label(slice) : slice.path();
             label = byLabel.containsKey(label) ? slice.path() : label;
             Audit audit = audits.computeIfAbsent(slice, _ -> new Audit(CONFIRMED_AFTER_NANOS));
             byLabel.put(label, new SliceState(slice, label, audit));
@@ -66,36 +66,33 @@ final class Slices {
         shown = current.equals(shown) ? shown : current;
     }
 
-    /**
-     * Finds the tree with the most containers of pods that the API knows, because a kind cluster in a privileged pod creates a tree of its
-     * own at the root. If several are equal, as before any pod is named, the current tree stays as long as it has containers. Otherwise it
-     * is the tree with the most containers, because a change of the cgroup driver leaves an empty one behind, and then the one closest to
-     * the root.
-     */
+    /** Returns the kubepods tree of this node's kubelet; null if there is no tree. */
     private @Nullable Cgroup findOwnTree(Predicate<String> isNamed) {
         Comparator<Cgroup> byNamed = Comparator.comparingInt(tree -> containersBelow(tree, isNamed));
         Comparator<Cgroup> byContainers = Comparator.comparingInt(tree -> containersBelow(tree, _ -> true));
         return all.stream()
                 .filter(slice -> slice.role() == CgroupName.Role.KUBEPODS)
+                // The most containers of pods that the API knows: kind in a privileged pod creates a tree at the root.
                 .min(byNamed.reversed()
+                        // In a tie, as before any pod is named, the current tree stays while it has containers.
                         .thenComparing(tree -> tree != ownTree || containersBelow(tree, _ -> true) == 0)
+                        // Then the most containers: a change of the cgroup driver leaves an empty tree behind.
                         .thenComparing(byContainers.reversed())
-                        .thenComparingInt(tree -> tree.path().split("/", -1).length)
+                        .thenComparingInt(tree -> tree.path().split("/", -1).length) // then the closest to the root
                         .thenComparing(Cgroup::path))
                 .orElse(null);
     }
 
-    /** Leaves out empty containers, and trees inside this one. */
-    private static int containersBelow(Cgroup cgroup, Predicate<String> ofPod) {
+    /** Counts the containers with processes whose pod's uid matches. Leaves out trees inside this one. */
+    private static int containersBelow(Cgroup cgroup, Predicate<String> isPodCounted) {
         if (cgroup.role() == CgroupName.Role.CONTAINER) {
-            return !cgroup.isEmpty()
-                            && ofPod.test(Objects.requireNonNull(cgroup.name().podUid()))
-                    ? 1
-                    : 0;
+            boolean isCounted = !cgroup.isEmpty()
+                    && isPodCounted.test(Objects.requireNonNull(cgroup.name().podUid()));
+            return isCounted ? 1 : 0;
         }
         int count = 0;
         for (Cgroup child : cgroup.children()) {
-            count += child.role() == CgroupName.Role.KUBEPODS ? 0 : containersBelow(child, ofPod);
+            count += child.role() == CgroupName.Role.KUBEPODS ? 0 : containersBelow(child, isPodCounted);
         }
         return count;
     }

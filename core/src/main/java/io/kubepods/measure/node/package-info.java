@@ -1,6 +1,6 @@
 /**
- * The current state of this node: its pods and containers, their values, ranks and findings. It knows no reader. All of it is
- * used by the thread that holds the sampler's lock.
+ * The current state of this node: its pods and containers, their values, ranks and findings. It depends on no reader.
+ * Only the thread that holds the sampler's lock may use it. The terms are defined in {@code io.kubepods.measure}.
  */
 @NullMarked
 package io.kubepods.measure.node;
