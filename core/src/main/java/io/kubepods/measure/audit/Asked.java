@@ -18,7 +18,7 @@ public record Asked(Setting setting, long amount, Owner owner) {
         UNRESERVED_MEMORY
     }
 
-    /** Whose setting it is, seen from the file's cgroup. */
+    /** Whose setting it is: that of the file's cgroup, of its pod, or the sum of its containers or of its pods. */
     public enum Owner {
         SELF,
         POD,

@@ -21,8 +21,10 @@ public interface AuditedContainer {
 
     boolean isNamed();
 
+    /** Returns false if the API says that a newer instance has replaced this one. */
     boolean isCurrent();
 
+    /** Returns the container's first process; null if none is visible. */
     @Nullable
     InitProcess init();
 

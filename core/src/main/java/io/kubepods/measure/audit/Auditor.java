@@ -17,10 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Compares the kernel's files of this node's containers, pods and slices with their specs, each time all files were read.
- */
+/** Compares the kernel's files of this node's containers, pods and slices with their specs, in each sample. */
 public final class Auditor {
+    /** The time after which a difference in a pod or container counts as drift. */
     public static final long CONFIRMED_AFTER_NANOS = 1_000_000_000L;
 
     private NodeFacts facts = new NodeFacts(null, 0, 0, 0, 1, false);
@@ -28,16 +27,16 @@ public final class Auditor {
     private @Nullable WeightFormula formula;
 
     /** CPU requests of the Burstable pods, without terminating ones. */
-    private long leastMillis;
+    private long leastBurstableMillis;
 
     /** CPU requests of all Burstable pods, including terminating ones and those without a cgroup. */
-    private long mostMillis;
+    private long mostBurstableMillis;
 
     /** The cgroup id of the newest container or pod with a CPU quota. */
-    private long newestQuota;
+    private long newestQuotaId;
 
     /** The cgroup id of the newest container with memory.oom.group = 1. */
-    private long newestGroupKill;
+    private long newestGroupKillId;
 
     /** True if the pods' memory limits exceed the node's memory. */
     private boolean overcommitted;
@@ -45,11 +44,11 @@ public final class Auditor {
     private boolean hasRecursiveProtection;
 
     /** The cgroup id of the newest container whose cpu.weight shows the formula. */
-    private long newestWeight;
+    private long newestWeightId;
 
-    /** @param has true if cgroups pass their memory protection on to their children */
-    public void hasRecursiveProtection(boolean has) {
-        hasRecursiveProtection = has;
+    /** Sets whether cgroups pass their memory protection on to their children. */
+    public void setRecursiveProtection(boolean isRecursive) {
+        hasRecursiveProtection = isRecursive;
     }
 
     /** How the container runtime converts CPU shares to cpu.weight. */
@@ -57,11 +56,11 @@ public final class Auditor {
         return formula == null ? "unknown" : formula.name().toLowerCase(Locale.ROOT);
     }
 
-    /** @param memoryLimits the sum of the pods' limits, in bytes */
-    public void checkPods(List<? extends AuditedPod> pods, NodeFacts node, long memoryLimits, long now) {
+    /** Audits all pods and their containers. {@code memoryLimitsBytes} is the sum of the pods' memory limits. */
+    public void checkPods(List<? extends AuditedPod> pods, NodeFacts node, long memoryLimitsBytes, long now) {
         updateFacts(pods, node);
-        overcommitted = facts.memory() > 0 && memoryLimits > facts.memory();
-        newestWeight = 0;
+        overcommitted = facts.memory() > 0 && memoryLimitsBytes > facts.memory();
+        newestWeightId = 0;
         for (int i = 0; i < pods.size(); i++) {
             AuditedPod pod = pods.get(i);
             check(pod, now);
@@ -73,14 +72,14 @@ public final class Auditor {
 
     /** Derives from the node's containers how its kubelet and its runtime are configured. */
     private void updateFacts(List<? extends AuditedPod> pods, NodeFacts node) {
-        newestGroupKill = 0;
-        newestQuota = 0;
+        newestGroupKillId = 0;
+        newestQuotaId = 0;
         for (int i = 0; i < pods.size(); i++) {
             AuditedPod pod = pods.get(i);
             Cgroup cgroup = pod.cgroup();
             if (cgroup != null && pod.hasQuota()) {
                 pod.audit().hadQuota = true;
-                newestQuota = Math.max(newestQuota, cgroup.id());
+                newestQuotaId = Math.max(newestQuotaId, cgroup.id());
             }
             for (int j = 0; j < pod.containers().size(); j++) {
                 AuditedContainer container = pod.containers().get(j);
@@ -88,11 +87,11 @@ public final class Auditor {
                     long id = container.cgroup().id();
                     if (container.cpuMax().hasQuota()) {
                         container.audit().hadQuota = true;
-                        newestQuota = Math.max(newestQuota, id);
+                        newestQuotaId = Math.max(newestQuotaId, id);
                     }
                     if (container.oomGroup() == 1) {
                         container.audit().hadGroupKill = true;
-                        newestGroupKill = Math.max(newestGroupKill, id);
+                        newestGroupKillId = Math.max(newestGroupKillId, id);
                     }
                 }
             }
@@ -103,9 +102,9 @@ public final class Auditor {
         }
     }
 
-    /** A cgroup newer than all those with a quota may have been created after quotas were switched off in the kubelet. */
-    private boolean isBeforeQuota(Cgroup cgroup) {
-        return cgroup.id() < newestQuota;
+    /** Returns true if a newer cgroup has a quota. If none has, this one may be from after quotas were switched off. */
+    private boolean isOlderThanNewestQuota(Cgroup cgroup) {
+        return cgroup.id() < newestQuotaId;
     }
 
     private static boolean isDocker(AuditedContainer container) {
@@ -117,18 +116,20 @@ public final class Auditor {
     private static @Nullable WeightFormula weightFormulaOf(long shares, long weight) {
         boolean isLinear = weight == WeightFormula.LINEAR.weight(shares);
         boolean isQuadratic = weight == WeightFormula.QUADRATIC.weight(shares);
-        return isLinear == isQuadratic ? null : isLinear ? WeightFormula.LINEAR : WeightFormula.QUADRATIC;
+        WeightFormula matching = isLinear ? WeightFormula.LINEAR : WeightFormula.QUADRATIC;
+        return isLinear == isQuadratic ? null : matching;
     }
 
+    /** Computes the pod's expected values again if they are outdated, and compares its files. */
     private void check(AuditedPod pod, long now) {
         Cgroup cgroup = pod.cgroup();
         PodSpec spec = pod.spec();
         if (cgroup == null || !spec.isKnown()) {
             pod.audit().forget();
         } else {
-            NodeFacts known = pod.audit().hadQuota || isBeforeQuota(cgroup) ? factsWithQuotas : facts;
-            if (pod.audit().isOutdated(spec, known, false)) {
-                pod.audit().expect(Expected.of(spec, known), spec.resize().isUnderWay());
+            NodeFacts applicable = pod.audit().hadQuota || isOlderThanNewestQuota(cgroup) ? factsWithQuotas : facts;
+            if (pod.audit().isOutdated(spec, applicable, /* withGroupKill= */ false)) {
+                pod.audit().expect(Expected.of(spec, applicable), spec.resize().isUnderWay());
             }
         }
         if (cgroup != null) {
@@ -147,6 +148,7 @@ public final class Auditor {
         audit.check(EnforcedFile.MEMORY_OOM_GROUP, sample.single(CgroupFile.MEMORY_OOM_GROUP), now);
     }
 
+    /** Compares the container's files with its spec, learns the weight formula from it, and updates its findings. */
     private void check(AuditedContainer container, long now) {
         Audit audit = container.audit();
         PodSpec spec = container.pod().spec();
@@ -157,23 +159,23 @@ public final class Auditor {
             checkFiles(container, now);
             return;
         }
-        boolean groupKills = audit.hadGroupKill || container.cgroup().id() < newestGroupKill;
-        boolean hasQuotas = audit.hadQuota || container.pod().hasQuota() || isBeforeQuota(container.cgroup());
-        NodeFacts known = hasQuotas ? factsWithQuotas : facts;
-        if (audit.isOutdated(spec, known, groupKills)) {
+        boolean groupKills = audit.hadGroupKill || container.cgroup().id() < newestGroupKillId;
+        boolean hasQuotas = audit.hadQuota || container.pod().hasQuota() || isOlderThanNewestQuota(container.cgroup());
+        NodeFacts applicable = hasQuotas ? factsWithQuotas : facts;
+        if (audit.isOutdated(spec, applicable, groupKills)) {
             ContainerSpec asked = spec.container(container.name());
             audit.shares = Expected.shares(spec, asked);
             audit.hasFarLimit = !spec.resize().isUnderWay() && KernelFindings.isLimitFarAboveRequest(asked);
             audit.findings.clear();
             audit.findings.addAll(SpecFindings.of(spec, asked));
             audit.expect(
-                    Expected.of(spec, asked, known, groupKills, !isDocker(container)),
+                    Expected.of(spec, asked, applicable, groupKills, !isDocker(container)),
                     spec.resize().isUnderWay());
         }
         long weight = checkFiles(container, now);
-        WeightFormula found = container.cgroup().id() > newestWeight ? weightFormulaOf(audit.shares, weight) : null;
+        WeightFormula found = container.cgroup().id() > newestWeightId ? weightFormulaOf(audit.shares, weight) : null;
         if (found != null) {
-            newestWeight = container.cgroup().id();
+            newestWeightId = container.cgroup().id();
             formula = found;
         }
         KernelFindings.update(container, facts, overcommitted, hasRecursiveProtection);
@@ -183,10 +185,8 @@ public final class Auditor {
     private static long checkFiles(AuditedContainer container, long now) {
         Audit audit = container.audit();
         audit.check(container.cpuMax(), now);
-        long weight = container
-                .cgroup()
-                .sample()
-                .single(CgroupFile.CPU_WEIGHT); // of the scope, which competes with other containers
+        // The weight of the outer cgroup counts, because that cgroup competes with other containers.
+        long weight = container.cgroup().sample().single(CgroupFile.CPU_WEIGHT);
         audit.check(EnforcedFile.CPU_WEIGHT, weight, now);
         audit.check(EnforcedFile.MEMORY_MAX, container.limit(CgroupFile.MEMORY_MAX), now);
         audit.check(EnforcedFile.MEMORY_HIGH, container.limit(CgroupFile.MEMORY_HIGH), now);
@@ -200,32 +200,32 @@ public final class Auditor {
     }
 
     /**
-     * Call after {@link #checkPods}.
+     * Audits kubepods or one of its QoS slices. Call after {@link #checkPods}.
      *
-     * @param pending CPU requests of the Burstable pods without a cgroup, in thousandths of a core; negative if unknown
+     * @param pendingCpu the CPU requests of the Burstable pods without a cgroup, in millicores; negative if unknown
      */
     public void checkSlice(
-            Audit audit, Cgroup slice, NodeStatus status, List<? extends AuditedPod> pods, long pending, long now) {
+            Audit audit, Cgroup slice, NodeStatus status, List<? extends AuditedPod> pods, long pendingCpu, long now) {
         if (slice.role() == CgroupName.Role.KUBEPODS) {
-            if (audit.isOutdated(status, facts, false)) {
-                audit.expect(ExpectedSlices.kubepods(status, facts), false);
+            if (audit.isOutdated(status, facts, /* withGroupKill= */ false)) {
+                audit.expect(ExpectedSlices.kubepods(status, facts), /* isResizing= */ false);
             }
         } else if (slice.name().qos() == QosClass.BESTEFFORT) {
-            if (audit.isOutdated(slice, facts, false)) {
-                audit.expect(ExpectedSlices.bestEffort(), false);
+            if (audit.isOutdated(slice, facts, /* withGroupKill= */ false)) {
+                audit.expect(ExpectedSlices.bestEffort(), /* isResizing= */ false);
             }
-        } else if (pending < 0) {
+        } else if (pendingCpu < 0) {
             audit.forget();
         } else {
-            expectOfBurstable(audit, slice, pods, pending);
+            expectOfBurstable(audit, slice, pods, pendingCpu);
         }
         checkCgroup(audit, slice.sample(), now);
     }
 
-    /** Expects nothing if the spec of one of its pods is unknown. */
-    private void expectOfBurstable(Audit audit, Cgroup slice, List<? extends AuditedPod> pods, long pending) {
+    /** Sets the burstable slice's expected values from its pods' requests; none if a spec is unknown or is resized. */
+    private void expectOfBurstable(Audit audit, Cgroup slice, List<? extends AuditedPod> pods, long pendingCpu) {
         long least = 0;
-        long most = pending;
+        long most = pendingCpu;
         for (int i = 0; i < pods.size(); i++) {
             AuditedPod pod = pods.get(i);
             Cgroup cgroup = pod.cgroup();
@@ -241,10 +241,11 @@ public final class Auditor {
                 least += spec.terminating() ? 0 : millis;
             }
         }
-        if (audit.isOutdated(slice, facts, false) || least != leastMillis || most != mostMillis) {
-            leastMillis = least;
-            mostMillis = most;
-            audit.expect(ExpectedSlices.burstable(least, most), false);
+        boolean hasOtherRequests = least != leastBurstableMillis || most != mostBurstableMillis;
+        if (audit.isOutdated(slice, facts, /* withGroupKill= */ false) || hasOtherRequests) {
+            leastBurstableMillis = least;
+            mostBurstableMillis = most;
+            audit.expect(ExpectedSlices.burstable(least, most), /* isResizing= */ false);
         }
     }
 }

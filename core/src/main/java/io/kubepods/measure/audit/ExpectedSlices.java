@@ -43,32 +43,32 @@ final class ExpectedSlices {
         KubeletConfig config = node.config();
         boolean mayBeEnforced = config == null || config.enforcePods();
         boolean mayBeUnenforced = config == null || !config.enforcePods();
-        long millis = status.allocatable().cpuMillis();
-        long capacity = status.capacity().cpuMillis();
-        if (millis > 0 && capacity > 0) {
-            NumberSet weight = mayBeEnforced ? NumberSet.of(kubeletWeight(millis)) : NumberSet.of();
+        long allocatableMillis = status.allocatable().cpuMillis();
+        long capacityMillis = status.capacity().cpuMillis();
+        if (allocatableMillis > 0 && capacityMillis > 0) {
+            NumberSet weight = mayBeEnforced ? NumberSet.of(kubeletWeight(allocatableMillis)) : NumberSet.of();
             files.add(new Expectation(
                     EnforcedFile.CPU_WEIGHT,
-                    new Asked(Setting.ALLOCATABLE_CPU, millis),
-                    mayBeUnenforced ? weight.or(kubeletWeight(capacity)) : weight));
+                    new Asked(Setting.ALLOCATABLE_CPU, allocatableMillis),
+                    mayBeUnenforced ? weight.or(kubeletWeight(capacityMillis)) : weight));
         }
-        long allocatable = status.allocatable().memoryBytes();
+        long allocatableBytes = status.allocatable().memoryBytes();
         if (config != null && node.memory() > 0) {
             long limit = config.enforcePods() ? config.allocatableMemory(node.memory()) : node.memory();
             files.add(new Expectation(
                     EnforcedFile.MEMORY_MAX,
                     new Asked(Setting.UNRESERVED_MEMORY, limit),
                     NumberSet.of(node.wholePages(limit))));
-        } else if (allocatable > 0 && node.memory() >= allocatable) {
+        } else if (allocatableBytes > 0 && node.memory() >= allocatableBytes) {
             files.add(new Expectation(
                     EnforcedFile.MEMORY_MAX,
-                    new Asked(Setting.ALLOCATABLE_MEMORY, allocatable),
-                    NumberSet.of().orBetween(node.wholePages(allocatable), node.memory())));
+                    new Asked(Setting.ALLOCATABLE_MEMORY, allocatableBytes),
+                    NumberSet.of().orBetween(node.wholePages(allocatableBytes), node.memory())));
         }
         return files;
     }
 
     private static Expectation noQuota() {
-        return new Expectation(EnforcedFile.CPU_MAX, null, new QuotaSet(0, 0, true));
+        return new Expectation(EnforcedFile.CPU_MAX, null, new QuotaSet(0, 0, /* orMax= */ true));
     }
 }

@@ -12,28 +12,30 @@ import io.kubepods.model.kubelet.KubeletConfig;
 /** Finds problems in the kernel's files of a container. Call after they were read and compared with the spec. */
 final class KernelFindings {
     /** A memory limit is far above the request if it is at least this many times as large. */
-    private static final int FAR = 4;
+    private static final int FAR_ABOVE_FACTOR = 4;
 
     private KernelFindings() {}
 
     /**
+     * Updates the container's findings.
+     *
      * @param overcommitted true if the pods' memory limits exceed the node's memory
      * @param recursive true if cgroups pass their memory protection on to their children
      */
     static void update(AuditedContainer container, NodeFacts node, boolean overcommitted, boolean recursive) {
-        container.audit().set(Finding.OOM_GROUP_RESET, isGroupReset(container.audit()));
-        container.audit().set(Finding.STALE_MEMORY_QOS, isStale(container, node));
+        container.audit().set(Finding.OOM_GROUP_RESET, isOomGroupReset(container.audit()));
+        container.audit().set(Finding.STALE_MEMORY_QOS, hasStaleMemoryQos(container, node));
         container.audit().set(Finding.MEMORY_PROTECTION_BROKEN, isProtectionBroken(container, recursive));
-        container.audit().set(Finding.MEMORY_MIN_EQUALS_MAX, isMinMax(container));
+        container.audit().set(Finding.MEMORY_MIN_EQUALS_MAX, isMinAtMaxWithMuchCache(container));
         container.audit().set(Finding.LIMIT_FAR_ABOVE_REQUEST, overcommitted && container.audit().hasFarLimit);
     }
 
-    private static boolean isGroupReset(Audit audit) {
+    private static boolean isOomGroupReset(Audit audit) {
         return audit.verdict(EnforcedFile.MEMORY_OOM_GROUP) == Verdict.DRIFT
                 && audit.value(EnforcedFile.MEMORY_OOM_GROUP) == 0;
     }
 
-    private static boolean isStale(AuditedContainer container, NodeFacts node) {
+    private static boolean hasStaleMemoryQos(AuditedContainer container, NodeFacts node) {
         KubeletConfig config = node.config();
         if (config == null || config.memoryQos()) {
             return false;
@@ -49,8 +51,9 @@ final class KernelFindings {
     }
 
     /**
-     * A cgroup is never protected by more than its parents are. The root needs no protection. If protection is passed on, a cgroup can be
-     * protected by more than its own files say, except directly below the root.
+     * Returns true if an ancestor has a lower memory.min or memory.low, which caps the container's protection. The root
+     * needs no protection. If protection is passed on, only the ancestor directly below the root counts, because the
+     * others can be protected by more than their own files say.
      */
     private static boolean isProtectionBroken(AuditedContainer container, boolean recursive) {
         long min = container.audit().value(EnforcedFile.MEMORY_MIN);
@@ -64,19 +67,19 @@ final class KernelFindings {
             boolean isDecisive = !recursive || above.parent().parent() == null;
             CgroupSample sample = above.sample();
             if (isDecisive
-                    && (isLess(sample.single(CgroupFile.MEMORY_MIN), min)
-                            || isLess(sample.single(CgroupFile.MEMORY_LOW), low))) {
+                    && (isParentLower(sample.single(CgroupFile.MEMORY_MIN), min)
+                            || isParentLower(sample.single(CgroupFile.MEMORY_LOW), low))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isLess(long above, long own) {
-        return isPositive(own) && above != Value.ABSENT && above < own;
+    private static boolean isParentLower(long ofParent, long own) {
+        return isPositive(own) && ofParent != Value.ABSENT && ofParent < own;
     }
 
-    private static boolean isMinMax(AuditedContainer container) {
+    private static boolean isMinAtMaxWithMuchCache(AuditedContainer container) {
         long max = container.audit().value(EnforcedFile.MEMORY_MAX);
         CgroupSample sample = container.cgroup().sample();
         long cache = sample.memoryStat(MemoryStat.ACTIVE_FILE) + sample.memoryStat(MemoryStat.INACTIVE_FILE);
@@ -85,6 +88,6 @@ final class KernelFindings {
 
     static boolean isLimitFarAboveRequest(ContainerSpec container) {
         long limit = container.limits().memoryBytes();
-        return limit > 0 && limit / FAR >= Math.max(0, container.requests().memoryBytes());
+        return limit > 0 && limit / FAR_ABOVE_FACTOR >= Math.max(0, container.requests().memoryBytes());
     }
 }

@@ -13,7 +13,7 @@ public final class SpecFindings {
     private static final long MEBI = 1L << 20;
     private static final long THOUSAND = 1_000;
 
-    /** Smaller numbers of megabytes are not taken for mistyped mebibytes, even if they are powers of two. */
+    /** The smallest number of megabytes that is taken for mistyped mebibytes because it is round. */
     private static final long MIN_ROUND_MEGABYTES = 64;
 
     private static final long MIN_CPU_LIMIT_MILLIS = 10;
@@ -21,17 +21,17 @@ public final class SpecFindings {
 
     private SpecFindings() {}
 
-    /** @param container a container of the pod. Nothing is found for an ephemeral one, which has no resources. */
+    /** Returns the findings for a container of the pod. An ephemeral container has no resources, and so no findings. */
     public static Set<Finding> of(PodSpec pod, ContainerSpec container) {
         Set<Finding> found = EnumSet.noneOf(Finding.class);
         if (pod.resize().isUnderWay()) {
             return found; // requests are still the old ones, limits are already the new ones
         }
-        long millis = container.limits().cpuMillis();
-        if (millis > 0 && millis < MIN_CPU_LIMIT_MILLIS) {
+        long limitMillis = container.limits().cpuMillis();
+        if (limitMillis > 0 && limitMillis < MIN_CPU_LIMIT_MILLIS) {
             found.add(Finding.CPU_LIMIT_BELOW_10M);
         }
-        if (millis > MILLIS_PER_CORE && millis % MILLIS_PER_CORE != 0) {
+        if (limitMillis > MILLIS_PER_CORE && limitMillis % MILLIS_PER_CORE != 0) {
             found.add(Finding.FRACTIONAL_CPU_LIMIT);
         }
         if (isInMegabytes(container)) {
@@ -39,7 +39,7 @@ public final class SpecFindings {
         }
         boolean isOfPod = pod.allContainers().anyMatch(container::equals); // an ephemeral container is not
         if (isOfPod && pod.resources() == null && QosClass.computed(pod) == QosClass.BURSTABLE) {
-            if (demotes(pod, container)) {
+            if (isOnlyObstacleToGuaranteed(pod, container)) {
                 found.add(Finding.SIDECAR_DEMOTES_POD);
             } else if (lacksCpuOnly(pod, container)) {
                 found.add(Finding.ONLY_CPU_MISSING_FROM_GUARANTEED);
@@ -56,18 +56,19 @@ public final class SpecFindings {
             return false;
         }
         boolean isRequestInMebibytes = request > 0 && request % MEBI == 0;
-        return isRound(limit) || isRound(request) || isRequestInMebibytes;
+        return isRoundInMegabytes(limit) || isRoundInMegabytes(request) || isRequestInMebibytes;
     }
 
     /** True for 128M, 192M, 512M: a power of two, or three times one. False for 8G, which may be meant as it is. */
-    private static boolean isRound(long bytes) {
-        long mega = bytes / MEGA;
-        long odd = mega >> Long.numberOfTrailingZeros(mega);
-        return bytes % MEGA == 0 && mega >= MIN_ROUND_MEGABYTES && mega % THOUSAND != 0 && (odd == 1 || odd == 3);
+    private static boolean isRoundInMegabytes(long bytes) {
+        long megabytes = bytes / MEGA;
+        long oddFactor = megabytes >> Long.numberOfTrailingZeros(megabytes);
+        boolean isTypicalNumber = megabytes >= MIN_ROUND_MEGABYTES && (oddFactor == 1 || oddFactor == 3);
+        return bytes % MEGA == 0 && isTypicalNumber && megabytes % THOUSAND != 0;
     }
 
     /** True if only this container keeps the pod from being Guaranteed. The first container does not count as a sidecar. */
-    private static boolean demotes(PodSpec pod, ContainerSpec container) {
+    private static boolean isOnlyObstacleToGuaranteed(PodSpec pod, ContainerSpec container) {
         return !container.equals(pod.containers().getFirst())
                 && !isGuaranteed(container)
                 && pod.allContainers().allMatch(other -> other.equals(container) || isGuaranteed(other));

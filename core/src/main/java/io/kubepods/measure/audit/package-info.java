@@ -1,4 +1,7 @@
-/** The expected content of the kernel's files for a pod's spec, and findings about differences. */
+/**
+ * Compares the kernel's files with the values that follow from a pod's spec. Start at {@code Auditor}. <em>Drift</em>
+ * is a difference that a later read has confirmed. A <em>finding</em> is a problem that the pod's owner can fix.
+ */
 @NullMarked
 package io.kubepods.measure.audit;
 
