@@ -31,7 +31,7 @@ final class ContainerProcesses {
     private final NodeMemory memory;
 
     /** Containers of which only the first process was read. */
-    private final Set<ContainerState> unread = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<ContainerState> partlyRead = Collections.newSetFromMap(new IdentityHashMap<>());
 
     ContainerProcesses(
             PosixFiles posix, CgroupTree tree, InitProcessReader processes, BadnessReader badness, NodeMemory memory) {
@@ -47,61 +47,62 @@ final class ContainerProcesses {
         badness.beginSample();
     }
 
-    /** Call after the container's cgroup was read. */
+    /** Finds and reads the container's first process. Call after the container's cgroup was read. */
     Found read(ContainerState container, long now) {
         long threads = container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
-        InitProcess known = container.init();
-        boolean mustSearch = known == null || known.isSearchDue(now);
+        InitProcess knownInit = container.init();
+        boolean mustSearch = knownInit == null || knownInit.isSearchDue(now);
         if (!mustSearch && container.isSandbox() && threads == 1) {
             return Found.ONLY_PAUSE;
         }
-        unread.add(container); // before the search, which may find the container deleted and remove it
-        if (known != null && !processes.read(known, now)) {
+        partlyRead.add(container); // before the search, which may find the container deleted and remove it
+        if (knownInit != null && !processes.read(knownInit, now)) {
             close(container);
-            known = null;
+            knownInit = null;
         }
-        InitProcess init = mustSearch || known == null ? search(container, known, now) : known;
+        InitProcess init = mustSearch || knownInit == null ? findInit(container, knownInit, now) : knownInit;
         container.setInit(init);
 
         if (!container.isNamed()) {
-            readAll(container, now); // the name of its first process may show that it is a sandbox
+            readAllProcesses(container, now); // the name of its first process may show that it is a sandbox
         }
         return Found.OTHER;
     }
 
-    /** Reads the processes that {@link #read} has left, and computes the order of OOM kills. */
+    /** Reads the processes that {@link #read} has skipped, and computes the order of OOM kills. */
     void rank(List<ContainerState> containers, long now) {
         for (ContainerState container : containers) {
-            if (unread.contains(container)) {
-                readAll(container, now);
+            if (partlyRead.contains(container)) {
+                readAllProcesses(container, now);
             }
         }
         Rankings.rankForOom(containers, processes.areHidden());
     }
 
-    private void readAll(ContainerState container, long now) {
+    private void readAllProcesses(ContainerState container, long now) {
         InitProcess init = container.init();
         long threads = container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
         long totalPages = memory.totalPages(PosixFiles.pageSize());
         if (init == null) {
             container.setProcesses(Value.ABSENT, Value.ABSENT);
         } else {
-            long highest = badness.readHighest(init, container.processes(), threads, totalPages, now);
-            container.setProcesses(badness.processCount(), highest);
+            long highestBadness = badness.readHighest(init, container.processes(), threads, totalPages, now);
+            container.setProcesses(badness.processCount(), highestBadness);
         }
-        unread.remove(container);
+        partlyRead.remove(container);
     }
 
-    private @Nullable InitProcess search(ContainerState container, @Nullable InitProcess known, long now) {
-        if (known != null && processes.isAlone(known, container.processes(), now)) {
-            return known;
+    /** Searches for the first process. Returns {@code knownInit} if that is still the first; null if there is none. */
+    private @Nullable InitProcess findInit(ContainerState container, @Nullable InitProcess knownInit, long now) {
+        if (knownInit != null && processes.isAlone(knownInit, container.processes(), now)) {
+            return knownInit;
         }
         if (container.inner() == null || container.init() != null) {
-            tree.refreshContainer(container.cgroup(), now);
+            tree.refreshContainer(container.cgroup(), now); // finds the inner cgroup of crun
         }
         InitProcess found = processes.find(container.processes(), now);
-        if (found != null && known != null && found.isSame(known)) {
-            return known;
+        if (found != null && knownInit != null && found.isSame(knownInit)) {
+            return knownInit;
         }
         close(container);
         if (found != null && !processes.read(found, now)) {
@@ -113,9 +114,10 @@ final class ContainerProcesses {
 
     void remove(ContainerState container) {
         close(container);
-        unread.remove(container);
+        partlyRead.remove(container);
     }
 
+    /** Closes the open files of the container's first process. */
     void close(ContainerState container) {
         if (container.init() != null) {
             container.init().close(posix);

@@ -26,9 +26,9 @@ final class CpuPressureReader {
     private final CpuShortageReader shortages;
     private final CgroupSample sample = new CgroupSample();
     private final List<Track> tracks = new ArrayList<>();
-    private double longestWait = Double.NaN;
+    private double longestWaitSeconds = Double.NaN;
 
-    /** This reader's notes about one container. */
+    /** One container, and the start of its current interval of ten seconds. */
     private static final class Track {
         private final ContainerState container;
         private boolean hasInterval;
@@ -62,29 +62,29 @@ final class CpuPressureReader {
     }
 
     /**
-     * Call after this tick has read the containers' throttled time, because that time is subtracted from the pressure.
+     * Reads the pressure that is due. Call after the containers' throttled time was read, which is subtracted from it.
      *
-     * @param throttledMicros of all containers so far, summed over CPUs
+     * @param throttledMicros the throttled time of all containers so far, summed over CPUs
      */
     void tick(long now, long throttledMicros) {
-        longestWait = Double.NaN;
+        longestWaitSeconds = Double.NaN;
         if (!shortages.isDue(now)) {
             return;
         }
         ShortageStep shortage = shortages.read(now, throttledMicros);
-        double longest = 0;
+        double longestSeconds = 0;
         for (int i = 0; i < tracks.size(); i++) {
-            longest = Math.max(longest, readIfDue(tracks.get(i), shortage, now));
+            longestSeconds = Math.max(longestSeconds, readIfDue(tracks.get(i), shortage, now));
         }
-        longestWait = longest;
+        longestWaitSeconds = longestSeconds;
     }
 
     double longestWait() {
-        return longestWait;
+        return longestWaitSeconds;
     }
 
     /**
-     * Returns the seconds for which the container has waited for others in this shortage.
+     * Reads the pressure if it is due. Returns the seconds that the container waited in this step of a shortage, or 0.
      *
      * @param shortage null if the node has enough CPU
      */
@@ -95,20 +95,21 @@ final class CpuPressureReader {
         if (shortage != null && track.container.cpu().neighbours().hasWaited()) {
             return read(track, shortage, now);
         }
-        return track.isIntervalOver(now) ? read(track, null, now) : 0;
+        return track.isIntervalOver(now) ? read(track, /* shortage= */ null, now) : 0;
     }
 
+    /** Reads cpu.pressure into the container's waits. Returns its wait in this step of a shortage, in seconds. */
     private double read(Track track, @Nullable ShortageStep shortage, long now) {
         ContainerState container = track.container;
         NeighbourWaits waits = container.cpu().neighbours();
         reader.readInto(sample, container.cgroup(), PRESSURE, now);
-        long full = sample.pressure(CgroupFile.CPU_PRESSURE).fullMicros();
+        long fullMicros = sample.pressure(CgroupFile.CPU_PRESSURE).fullMicros();
         if (track.isIntervalOver(now)) {
             track.startInterval(now);
-            long throttled = Math.max(0, container.throttling().stalled().micros());
-            waits.contention().add(now, full, throttled, container.usageMicros());
+            long throttledMicros = Math.max(0, container.throttling().stalled().micros());
+            waits.contention().add(now, fullMicros, throttledMicros, container.usageMicros());
         }
         long weight = container.cgroup().sample().single(CgroupFile.CPU_WEIGHT); // from the last scrape
-        return waits.addPressure(now, container.hasQuotaAbovePod() ? Value.ABSENT : full, weight, shortage);
+        return waits.addPressure(now, container.hasQuotaAbovePod() ? Value.ABSENT : fullMicros, weight, shortage);
     }
 }

@@ -15,7 +15,7 @@ public enum Extra {
     SANDBOX_MEMORY,
     /** CPU and memory usage of the root, system services, slices and sandboxes. */
     USAGE_OF_OTHER_CGROUPS,
-    /** All files of these cgroups, the pods' peaks and swap, and the containers' limits of open files. */
+    /** All files of the root, services, slices and sandboxes; pods' peaks and swap; limits of open files. */
     ALL_OF_OTHER_CGROUPS,
     /** io.stat of all cgroups except those of pods. */
     DISKS,
@@ -26,10 +26,10 @@ public enum Extra {
     /** Open files, refused threads and /dev/shm. */
     LIMITS;
 
-    /** What the node's page and the commands show. */
+    /** The extras that the node's page and the commands show. */
     public static final Set<Extra> OF_REPORTS = Set.of(PROCESSES, CPU_PRESSURE, IO_PRESSURE, SANDBOX_MEMORY);
 
-    /** What all checks need. */
+    /** The extras that the checks of the diagnosis need. */
     public static final Set<Extra> OF_DIAGNOSIS =
             Set.of(PROCESSES, CPU_PRESSURE, IO_PRESSURE, SANDBOX_MEMORY, CONNECTIONS, LIMITS);
 }

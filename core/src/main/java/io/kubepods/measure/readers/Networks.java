@@ -18,7 +18,7 @@ final class Networks {
     private final NodeModel model;
     private final InitProcessReader processes;
     private final NetworkReader reader;
-    private List<PodState> listed = List.of();
+    private List<PodState> listedPods = List.of();
 
     Networks(NodeModel model, InitProcessReader processes, NetworkReader reader) {
         this.model = model;
@@ -34,11 +34,11 @@ final class Networks {
         List<PodState> pods = model.shownPods();
         for (int i = 0; i < pods.size(); i++) {
             PodState pod = pods.get(i);
-            hasChanged |= reader.readInterfaces(pod.network(), process(pod, now), now);
+            hasChanged |= reader.readInterfaces(pod.network(), networkProcess(pod, now), now);
         }
-        if (hasChanged || pods != listed) {
-            listed = pods;
-            model.setInterfaces(list(pods));
+        if (hasChanged || pods != listedPods) {
+            listedPods = pods;
+            model.setInterfaces(listInterfaces(pods));
         }
     }
 
@@ -48,15 +48,16 @@ final class Networks {
         List<PodState> pods = model.shownPods();
         for (int i = 0; i < pods.size(); i++) {
             PodState pod = pods.get(i);
-            reader.readConnections(pod.network(), process(pod, now), now);
+            reader.readConnections(pod.network(), networkProcess(pod, now), now);
         }
     }
 
     List<String> readListeners(PodState pod, long now) {
-        return reader.readListeners(process(pod, now), now);
+        return reader.readListeners(networkProcess(pod, now), now);
     }
 
-    private @Nullable InitProcess process(PodState pod, long now) {
+    /** Returns a process through which the pod's network can be read; null if no process is visible. */
+    private @Nullable InitProcess networkProcess(PodState pod, long now) {
         InitProcess first = pod.networkProcess();
         if (first == null || first.command().equals("pause")) {
             return first;
@@ -66,6 +67,7 @@ final class Networks {
         return reader.member(pod.network(), first, isOfSandbox, () -> findConnected(pod, isOfSandbox, now), now);
     }
 
+    /** Returns a process with a pod's network, either of the sandbox or of a named container; or null. */
     private @Nullable InitProcess findConnected(PodState pod, boolean onlyInSandbox, long now) {
         for (ContainerState container : pod.containers()) {
             if (onlyInSandbox ? container == pod.sandbox() : container.isNamed()) {
@@ -79,7 +81,7 @@ final class Networks {
         return null;
     }
 
-    /** In its own pid namespace, this agent sees only its own pod, whose first process is process 1. */
+    /** Returns false if the agent has its own pid namespace. It then sees only its own pod, which has process 1. */
     private boolean isNodeVisible() {
         List<ContainerState> containers = model.containers();
         for (int i = 0; i < containers.size(); i++) {
@@ -91,7 +93,7 @@ final class Networks {
         return !processes.areHidden();
     }
 
-    private List<InterfaceState> list(List<PodState> pods) {
+    private List<InterfaceState> listInterfaces(List<PodState> pods) {
         List<InterfaceState> all = new ArrayList<>();
         reader.nodesInterfaces().forEach(each -> all.add(new InterfaceState(null, null, each)));
         for (PodState pod : pods) {

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
  * the container runtime. The kubelet exports its own cgroup, whatever its name, and those in its settings runtimeCgroups and systemCgroups.
  */
 final class SystemCgroups {
-    /** A privileged pod can create any number. */
-    private static final int MOST = 32;
+    /** The most cgroups that are exported. A privileged pod can create any number. */
+    private static final int MAX_SELECTED = 32;
 
     /** The kubelet gives this to its own process (KubeletOOMScoreAdj of pkg/kubelet/qos/policy.go), also as a part of another program. */
     private static final int KUBELET_OOM_SCORE_ADJ = -999;
 
-    /** If the kubelet is not found, it is assumed to be one of so many services with the most CPU time. */
-    private static final int BUSIEST = 4;
+    /** The number of services with the most CPU time that are exported in place of a kubelet that is not found. */
+    private static final int MAX_KUBELET_CANDIDATES = 4;
 
     private static final Pattern USUAL_KUBELET =
             Pattern.compile("/[^/]+/(kubelet|k3s|k3s-agent|rke2-server|rke2-agent)(\\.service)?");
@@ -39,7 +39,7 @@ final class SystemCgroups {
             Pattern.compile("/[^/]+/(containerd|crio|docker|cri-docker|runtime)(\\.service)?");
     private static final KernelFile.Name CPU_STAT = new KernelFile.Name(CgroupFile.CPU_STAT.fileName());
 
-    /** In the order of preference. */
+    /** The role of a cgroup, in the order of preference for the export. */
     private enum Kind {
         KUBELET,
         RUNTIME,
@@ -49,7 +49,7 @@ final class SystemCgroups {
 
     private static final class Service {
         final Cgroup cgroup;
-        final Kind byName;
+        final Kind kindByName;
         final Recheck recheck;
         private Kind kind;
         private int reads;
@@ -58,8 +58,8 @@ final class SystemCgroups {
 
         Service(Cgroup cgroup) {
             this.cgroup = cgroup;
-            byName = kindOf(cgroup.path());
-            kind = byName;
+            kindByName = kindOf(cgroup.path());
+            kind = kindByName;
             recheck = new Recheck(cgroup.id());
         }
     }
@@ -97,21 +97,21 @@ final class SystemCgroups {
         all.remove(cgroup);
     }
 
-    /** Returns the same list as before if the selection is unchanged. */
+    /** Returns the cgroups to export. The list is the same object until the selection changes. */
     List<Cgroup> select(long now) {
         boolean hasKubelet = false;
         for (Service service : all.values()) {
             // A new service may not have started its kubelet yet.
             if (service.recheck.isDue(service.reads < 2 ? Recheck.MINUTE : Recheck.FIVE_MINUTES, now)) {
-                read(service, now);
+                classify(service, now);
             }
             hasKubelet |= service.kind == Kind.KUBELET && !service.isEmpty;
         }
         Stream<Service> known = all.values().stream()
-                .filter(each -> each.kind != Kind.OTHER && !containsTree(each.cgroup))
+                .filter(each -> each.kind != Kind.OTHER && !containsKubepods(each.cgroup))
                 .sorted(Comparator.comparing((Service each) -> each.isEmpty).thenComparing(each -> each.kind));
         Set<Cgroup> chosen = Stream.concat(hasKubelet ? Stream.empty() : busiest(), known)
-                .limit(MOST)
+                .limit(MAX_SELECTED)
                 .map(each -> each.cgroup)
                 .collect(Collectors.toSet());
         if (chosen.size() != selected.size() || !chosen.containsAll(selected)) {
@@ -120,7 +120,8 @@ final class SystemCgroups {
         return selected;
     }
 
-    private void read(Service service, long now) {
+    /** Updates the service's kind, and reads its CPU time if it may be an unrecognised kubelet. */
+    private void classify(Service service, long now) {
         Cgroup cgroup = service.cgroup;
         service.reads++;
         service.isEmpty = cgroups.isEmpty(cgroup.directory());
@@ -137,15 +138,16 @@ final class SystemCgroups {
         }
     }
 
+    /** Returns the unrecognised services with the most CPU time, because one of them may be the kubelet. */
     private Stream<Service> busiest() {
         return all.values().stream()
                 .filter(each -> each.cpuMicros > 0)
                 .sorted(Comparator.comparingLong(each -> -each.cpuMicros))
-                .limit(BUSIEST);
+                .limit(MAX_KUBELET_CANDIDATES);
     }
 
     /** True for the kubelet's cgroup root, whose values include the pods'. */
-    private static boolean containsTree(Cgroup cgroup) {
+    private static boolean containsKubepods(Cgroup cgroup) {
         return cgroup.children().stream().anyMatch(child -> child.role() == CgroupName.Role.KUBEPODS);
     }
 }
