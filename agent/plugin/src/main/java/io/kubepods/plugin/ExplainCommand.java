@@ -24,33 +24,34 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs {@code explain}. */
+/** Runs {@code explain}: fetches a snapshot, judges it and prints the answer. Each run returns the exit code. */
 record ExplainCommand(
         Cluster cluster, Collector collector, LogSource logSource, ExplainOptions options, Output output) {
+    /** Explains a pod, a workload, a Service or a node. With --wait, follows the rollout first. */
     int run(Target target) throws IOException, InterruptedException {
         if (target.isNode()) {
             return run(new Selection("", "", target.name()));
         }
         if (!options.waits) {
-            return explain(target, null);
+            return fetchAndPrint(target, /* gate= */ null);
         }
         RolloutWatcher watcher =
                 new RolloutWatcher(new RolloutCollector(cluster, collector.clock()), output.terminal, Thread::sleep);
         Gate gate = watcher.await(target, options.timeout);
         try {
-            explain(target, gate);
+            fetchAndPrint(target, gate);
         } catch (IOException e) {
             output.terminal.error("No details: " + e.getMessage()); // the gate's outcome still holds
         }
         return watcher.finish(gate);
     }
 
-    private int explain(Target target, @Nullable Gate gate) throws IOException, InterruptedException {
+    private int fetchAndPrint(Target target, @Nullable Gate gate) throws IOException, InterruptedException {
         Snapshot snapshot = collector.collect(
                 target, options.extras(logSource, collector.clock().instant()));
 
         Explanation report =
-                withNeeded(explanation(snapshot, target, options.container)).with(gate);
+                withNeededService(judgeAndFix(snapshot, target, options.container)).with(gate);
         int columns = output.terminal.size().columns();
         return output.print(
                 report,
@@ -59,13 +60,13 @@ record ExplainCommand(
                 () -> printText(output, report, columns, options.container, snapshot.time()));
     }
 
-    private Explanation explanation(Snapshot snapshot, Target target, String container) throws InterruptedException {
+    private Explanation judgeAndFix(Snapshot snapshot, Target target, String container) throws InterruptedException {
         return FixCollector.addFixes(Explanation.of(snapshot, target, container), snapshot, collector)
                 .map(this::printable);
     }
 
-    /** Follows only one step. */
-    private Explanation withNeeded(Explanation found) throws InterruptedException {
+    /** Adds the explanation of a broken Service that the pods need. What that Service needs is not followed. */
+    private Explanation withNeededService(Explanation found) throws InterruptedException {
         ObjectRef service = found.brokenService().orElse(null);
         if (service == null) {
             return found;
@@ -74,16 +75,16 @@ record ExplainCommand(
         try {
             return found.withNeeded(new Explanation.Needed(
                     service,
-                    explanation(collector.collect(target, new Collector.Extras(logs(), "", null)), target, "")));
+                    judgeAndFix(collector.collect(target, new Collector.Extras(allowedLogs(), "", null)), target, "")));
         } catch (IOException e) {
             return found.withNotChecked("the pods of the Service " + service.name() + " (" + e.getMessage() + ")");
         }
     }
 
-    /** For a namespace, a node or the cluster. */
+    /** Prints the overview of a namespace, a node or the cluster. */
     int run(Selection selection) throws IOException, InterruptedException {
         options.checkWithoutWorkload();
-        Snapshot snapshot = collector.overview(selection, logs());
+        Snapshot snapshot = collector.overview(selection, allowedLogs());
         Instant since = snapshot.time().minus(Duration.ofHours(1));
         NodeSummary node = selection.node().isEmpty()
                 ? null
@@ -91,7 +92,7 @@ record ExplainCommand(
                         selection.node(),
                         snapshot,
                         Incidents.of(collector.collect(selection, since), since).map(this::printable));
-        Overview report = new EntryFixes(collector, logs())
+        Overview report = new EntryFixes(collector, allowedLogs())
                 .addTo(Overview.of(snapshot, selection, node))
                 .map(this::printable);
         OverviewText text = new OverviewText(
@@ -103,11 +104,11 @@ record ExplainCommand(
         return output.print(report, report.coverage(), options.asksForLogs(), () -> text.print(report));
     }
 
-    private @Nullable LogSource logs() {
+    private @Nullable LogSource allowedLogs() {
         return options.allowsLogs() ? logSource : null;
     }
 
-    /** A termination message can be a log too. */
+    /** Adds the user's flags to the commands. Drops a log that is not allowed, also from a termination message. */
     private Problem printable(Problem problem) {
         return output.destination()
                 .addTo(
@@ -117,7 +118,6 @@ record ExplainCommand(
     }
 
     static void printText(Output output, Explanation report, int columns, String container, Instant now) {
-
         new ExplanationText(output.terminal, output.destination(), output.isWide(), columns, container, now)
                 .print(report);
         output.text().coverage(report.coverage());

@@ -32,7 +32,7 @@ final class Output {
 
     private final Supplier<Destination> destination;
 
-    /** @param destination is known only after the flags are parsed */
+    /** Takes a supplier of the destination, which is known only after the flags are parsed. */
     Output(Terminal terminal, Supplier<Destination> destination) {
         this.terminal = terminal;
         this.destination = destination;
@@ -55,9 +55,10 @@ final class Output {
     }
 
     int print(Record report, Coverage coverage, Runnable asText) {
-        return print(report, coverage, false, asText);
+        return print(report, coverage, /* withLogs= */ false, asText);
     }
 
+    /** Prints the report as JSON or YAML, or else runs {@code asText}. Returns the exit code. */
     int print(Record report, Coverage coverage, boolean withLogs, Runnable asText) {
         if (isText()) {
             asText.run();
@@ -72,6 +73,7 @@ final class Output {
         return exitCode(coverage);
     }
 
+    /** Returns 1 if the search for agents has failed, 2 if a node has not answered, and otherwise 0. */
     static int exitCode(Coverage coverage) {
         if (coverage.error() != null) {
             return ERROR;

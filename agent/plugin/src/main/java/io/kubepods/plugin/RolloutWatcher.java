@@ -18,13 +18,15 @@ record RolloutWatcher(RolloutCollector collector, Terminal terminal, Sleeper sle
         void sleep(long millis) throws InterruptedException;
     }
 
-    /** Returns a gate that still waits if the time is over. An outage of the API server is an error only at the start and at the timeout. */
+    /**
+     * Polls until the rollout has passed or failed, and returns that result, the gate. At the timeout, returns the gate
+     * as it is, usually WAITING. An outage of the API server is an error only at the start and at the timeout.
+     */
     Gate await(Target target, Duration timeout) throws IOException, InterruptedException {
         Instant deadline = now().plus(timeout);
-        Gate last = Gate.of(collector.collect(target));
-
+        Gate previous = Gate.of(collector.collect(target));
         Revision followed = null;
-        show(last);
+        printIfWaiting(previous);
         while (true) {
             sleeper.sleep(INTERVAL.toMillis());
             try {
@@ -34,29 +36,28 @@ record RolloutWatcher(RolloutCollector collector, Terminal terminal, Sleeper sle
                     return new Gate(
                             Gate.State.FAILED, followed + " was replaced by " + current + " before it was healthy");
                 }
-                followed =
-                        snapshot.rollout().isPaused() ? null : current; // its change gets a revision when it is resumed
+                // A paused rollout's change gets its revision only when the rollout is resumed.
+                followed = snapshot.rollout().isPaused() ? null : current;
 
                 Gate gate = Gate.of(snapshot);
-                // A verdict counts the second time, because the API server's cache may not have had the last change
-                // yet.
-                if ((gate.state() != Gate.State.WAITING && gate.state() == last.state()) || now().isAfter(deadline)) {
+                // A result must be seen twice, because the API server's cache may have lacked the last change.
+                boolean isConfirmed = gate.state() != Gate.State.WAITING && gate.state() == previous.state();
+                if (isConfirmed || now().isAfter(deadline)) {
                     return gate;
                 }
-                if (!gate.equals(last)) {
-                    show(gate);
+                if (!gate.equals(previous)) {
+                    printIfWaiting(gate);
                 }
-                last = gate;
-
+                previous = gate;
             } catch (IOException e) {
                 if (now().isAfter(deadline)) {
                     throw e;
                 }
-                Gate away = new Gate(Gate.State.WAITING, "the API server gives no answer");
-                if (!away.equals(last)) {
+                Gate outage = new Gate(Gate.State.WAITING, "the API server gives no answer");
+                if (!outage.equals(previous)) {
                     terminal.error("Waiting: " + e.getMessage());
                 }
-                last = away;
+                previous = outage;
             }
         }
     }
@@ -75,7 +76,7 @@ record RolloutWatcher(RolloutCollector collector, Terminal terminal, Sleeper sle
         return code;
     }
 
-    private void show(Gate gate) {
+    private void printIfWaiting(Gate gate) {
         if (gate.state() == Gate.State.WAITING) {
             terminal.error("Waiting: " + gate.reason() + ".");
         }

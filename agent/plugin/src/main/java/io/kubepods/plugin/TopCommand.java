@@ -12,15 +12,15 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs {@code top}. */
+/** Runs {@code top}. On a terminal, it redraws the table until the user interrupts it. */
 final class TopCommand {
-    /** For each 100 nodes, because all reports pass through the API server. */
+    /** The time between two refreshes, for each 100 nodes. All reports pass through the API server. */
     private static final Duration REFRESH = Duration.ofSeconds(10);
 
     /** Without agents, each refresh lists the pods. This many containers then count as one node. */
     private static final int CONTAINERS_PER_NODE = 10;
 
-    private static final Duration PREVIEW = Duration.ofSeconds(1);
+    private static final Duration PREVIEW_INTERVAL = Duration.ofSeconds(1);
 
     private final Collector collector;
     private final Selection selection;
@@ -29,7 +29,7 @@ final class TopCommand {
     private final Output output;
     private Instant shownAt;
 
-    /** @param limit 0 for all */
+    /** Creates the command for at most {@code limit} containers; 0 means all. */
     TopCommand(Collector collector, Selection selection, ContainerOrder order, int limit, Output output) {
         this.collector = collector;
         this.selection = selection;
@@ -62,8 +62,9 @@ final class TopCommand {
         return report;
     }
 
+    /** Draws the rows that have arrived so far, at most once a second. */
     private void preview(Supplier<Snapshot> soFar, Terminal.Size size) {
-        if (collector.clock().instant().isAfter(shownAt.plus(PREVIEW))) {
+        if (collector.clock().instant().isAfter(shownAt.plus(PREVIEW_INTERVAL))) {
             TopReport report = TopReport.of(soFar.get(), order, limit);
             if (report.total() > 0) {
                 redraw(report, size);
