@@ -16,12 +16,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads times, conditions and messages of Kubernetes objects. */
 public final class Api {
-    /** Characters of a quoted message. A termination message can have 4,096. */
-    private static final int MAX_MESSAGE = 800;
+    private static final int MAX_MESSAGE_CHARS = 800; // a termination message can have 4,096
 
     private Api() {}
 
-    /** Returns null if the field has no time. The kubelet writes 1970 for a container that never started. */
+    /** Returns the field's time, or null. The kubelet's 1970 for a container that never started gives null too. */
     public static @Nullable Instant time(JsonNode object, String field) {
         try {
             Instant time = OffsetDateTime.parse(text(object, field)).toInstant();
@@ -35,7 +34,7 @@ public final class Api {
         return Objects.requireNonNullElse(time(object, field), otherwise);
     }
 
-    /** Returns a missing node unless the condition has this status. */
+    /** Returns the object's condition of this type if it has this status, and otherwise a missing node. */
     public static JsonNode condition(JsonNode object, String type, String status) {
         JsonNode condition = find(object.path("status"), "conditions", "type", type);
         return text(condition, "status").equals(status) ? condition : MissingNode.getInstance();
@@ -45,29 +44,29 @@ public final class Api {
         return quote("Kubernetes says", message);
     }
 
-    /** Returns one line without secrets. A long message loses its middle, because a log ends with the error. */
+    /** Returns the message as one line without secrets. A long one loses its middle, as logs end with the error. */
     public static String bounded(String message) {
         String line = SafeText.joined(Secrets.hide(message), Integer.MAX_VALUE);
-        int half = MAX_MESSAGE / 2;
-        return line.length() <= MAX_MESSAGE
+        int half = MAX_MESSAGE_CHARS / 2;
+        return line.length() <= MAX_MESSAGE_CHARS
                 ? line
                 : SafeText.of(line.substring(0, half) + " … " + line.substring(line.length() - half));
     }
 
-    /** Returns a sentence, or "" without a message. */
+    /** Returns the sentence "source: message.", with a {@link #bounded} message; "" for an empty message. */
     public static String quote(String source, String message) {
         String line = bounded(message);
         return line.isEmpty() ? "" : source + ": " + line + (line.endsWith(".") ? "" : ".");
     }
 
-    /** Keeps only the names of those who have written the object. */
+    /** Shrinks the object's managedFields to the names of the managers, and returns the object. */
     public static JsonNode withShortManagedFields(JsonNode object) {
         objects(object.path("metadata"), "managedFields")
                 .forEach(entry -> entry.asObject().retain("manager"));
         return object;
     }
 
-    /** Removes the field that takes most of an object's memory. */
+    /** Removes the object's managedFields, which take most of its memory, and returns the object. */
     public static JsonNode withoutManagedFields(JsonNode object) {
         if (object.path("metadata") instanceof ObjectNode metadata) {
             metadata.remove("managedFields");

@@ -18,10 +18,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * A pod as the API server has it at one time.
+ * A pod as the API server has it at the time {@code now}. An instance is one run of one of its containers.
  *
- * @param parsed as an agent reads it
- * @param events those of this pod, without the agents' own, and without those of earlier pods of its name
+ * @param parsed the pod as an agent reads it
+ * @param events this pod's Events, without those that our agents wrote, and without those of earlier pods of its name
  */
 public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
     public static Optional<ApiPod> of(JsonNode json, Events events, Instant now) {
@@ -59,7 +59,7 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
         return parsed.lifecycle().isDeleted();
     }
 
-    /** The deletionTimestamp is the end of the grace period. */
+    /** Returns when the deletion was requested. The deletionTimestamp is the end of the grace period. */
     public Instant deletedAt() {
         JsonNode metadata = json.path("metadata");
         return Api.time(metadata, "deletionTimestamp", now)
@@ -82,7 +82,7 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
         return named(elements(spec(), "initContainers", "containers"), container);
     }
 
-    /** Returns the status of an instance that has ended, or a missing node. */
+    /** Returns the field {@code terminated} of the instance with this id, or a missing node. */
     public JsonNode terminated(String containerId) {
         return statuses().stream()
                 .flatMap(each -> Stream.of(each.at("/state/terminated"), each.at("/lastState/terminated")))
@@ -91,11 +91,12 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
                 .orElse(MissingNode.getInstance());
     }
 
-    /** Formats the time from then until now. */
+    /** Returns the duration from this time until now, as text. */
     public String since(Instant time) {
         return duration(Duration.between(time, now));
     }
 
+    /** Returns true if at least {@code age} has passed since {@code time}. */
     public boolean isOlder(Instant time, Duration age) {
         return !time.plus(age).isAfter(now);
     }
@@ -111,12 +112,12 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
         return !Api.condition(json, "Ready", "True").isMissingNode();
     }
 
-    /** Returns now if it is not ready. */
+    /** Returns when the pod became ready; now if it is not ready. */
     public Instant readySince() {
         return Api.time(Api.condition(json, "Ready", "True"), "lastTransitionTime", now);
     }
 
-    /** Returns now if the container does not run. */
+    /** Returns when the container's running instance started; now if none runs. */
     public Instant runningSince(String container) {
         return Api.time(statusOf(container).at("/state/running"), "startedAt", now);
     }
@@ -127,7 +128,7 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
                 .sum();
     }
 
-    /** The names of its PersistentVolumeClaims. That of an ephemeral volume is named after the pod. */
+    /** Returns the names of the pod's PersistentVolumeClaims. An ephemeral volume's claim is named after the pod. */
     public List<String> claims() {
         return objects(spec(), "volumes")
                 .map(volume -> volume.has("ephemeral")
@@ -137,12 +138,12 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
                 .toList();
     }
 
-    /** Returns the status of the container's last instance that has ended, or a missing node. */
+    /** Returns the newest field {@code terminated} of a container's status, or a missing node. */
     public static JsonNode lastExit(JsonNode status) {
         return status.at(status.path("state").has("terminated") ? "/state/terminated" : "/lastState/terminated");
     }
 
-    /** For how long that instance ran. */
+    /** Returns how long the container's last terminated instance ran; zero if that is unknown. */
     public static Duration lastRun(JsonNode status) {
         JsonNode exit = lastExit(status);
         Instant finishedAt = Api.time(exit, "finishedAt", Instant.EPOCH);
@@ -153,7 +154,7 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
         return spec().findValues("hostPort").stream().map(port -> port.asInt(0)).toList();
     }
 
-    /** Without the one that Kubernetes adds to every pod. */
+    /** Returns the names of the pod's ConfigMaps, without the one that Kubernetes adds to every pod. */
     public List<String> configMaps() {
         return Stream.of("configMap", "configMapRef", "configMapKeyRef")
                 .flatMap(field -> spec().findValues(field).stream())
@@ -163,7 +164,7 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
                 .toList();
     }
 
-    /** The scheduler's message; "" unless it has refused the pod. */
+    /** Returns the scheduler's message on why the pod has no node; "" unless the scheduler has refused the pod. */
     public String refusal() {
         return text(Api.condition(json, "PodScheduled", "False"), "message");
     }

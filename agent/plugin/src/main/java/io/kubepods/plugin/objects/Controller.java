@@ -31,12 +31,12 @@ public record Controller(String kind, JsonNode json) {
         return new ObjectRef(kind, namespace(), name());
     }
 
-    /** Returns a command for this object. */
+    /** Returns a kubectl command for this workload. */
     public String kubectl(String verb, String... flags) {
         return Kubectl.command(verb, ref(), flags);
     }
 
-    /** The JSON pointer to the spec of its next pod. */
+    /** Returns the JSON pointer to the pod spec in the workload's template. */
     public String templatePath() {
         return (kind.equals("CronJob") ? "/spec/jobTemplate" : "") + "/spec/template/spec";
     }
@@ -49,7 +49,7 @@ public record Controller(String kind, JsonNode json) {
         return text(json.at("/spec/updateStrategy"), "type").equals("OnDelete");
     }
 
-    /** A StatefulSet with OrderedReady does not replace a pod that is not ready (kubernetes#67250). */
+    /** Returns true if no update replaces an unready pod: with OnDelete, or OrderedReady (kubernetes#67250). */
     public boolean keepsUnreadyPods() {
         return updatesOnlyDeletedPods()
                 || text(json.path("spec"), "podManagementPolicy").equals("OrderedReady");
@@ -59,13 +59,13 @@ public record Controller(String kind, JsonNode json) {
         return Deployer.of(json);
     }
 
-    /** True if an operator owns it, which would revert a change. */
+    /** Returns true if another object controls this workload, such as an operator's, which would revert a change. */
     public boolean hasOwner() {
         return !find(json.path("metadata"), "ownerReferences", "controller", "true")
                 .isMissingNode();
     }
 
-    /** Selects at least all of its pods and revisions. */
+    /** Returns a selector for {@code kubectl -l} that matches at least all of the workload's pods and revisions. */
     public String labelSelector() {
         return Requirement.joined(Requirement.ofSelector(json.at("/spec/selector")));
     }
@@ -81,7 +81,7 @@ public record Controller(String kind, JsonNode json) {
                 && text(owner, "uid").equals(uid());
     }
 
-    /** Returns the spec that this pod was created from, or a missing node. During a rollout, the template is that of newer pods. */
+    /** Returns the template's pod spec if this pod was created from it; a missing node for an older or other pod. */
     public JsonNode templateOf(JsonNode pod) {
         JsonNode labels = pod.at("/metadata/labels");
         boolean isCurrent = switch (kind) {

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  * Makes a printed command reach the cluster that the plugin has asked, as the same user. It has no credentials.
  *
  * @param kubeconfigs the value of KUBECONFIG if that has several files, which no flag can say; otherwise ""
- * @param flags of kubectl, as {@code --name=value}
- * @param agentFlags those by which the plugin has found the agents
+ * @param flags kubectl's flags, as {@code --name=value}
+ * @param agentFlags the flags by which the plugin has found the agents
  */
 public record Destination(String kubeconfigs, List<String> flags, List<String> agentFlags) {
 
@@ -32,6 +32,7 @@ public record Destination(String kubeconfigs, List<String> flags, List<String> a
         return complete("kubectl kubepods" + Kubectl.arguments(List.of(words)) + Kubectl.arguments(agentFlags), flags);
     }
 
+    /** Returns the problem with these flags added to each of its commands. */
     public Problem addTo(Problem problem) {
         return problem.toBuilder()
                 .commands(complete(problem.commands()))
@@ -51,7 +52,7 @@ public record Destination(String kubeconfigs, List<String> flags, List<String> a
                 + Kubectl.arguments(words);
     }
 
-    /** Is empty if a flag has no translation, because the command might then reach another cluster. */
+    /** Adds the flags under Helm's names. Empty if Helm lacks one, as the command might reach another cluster. */
     private Optional<String> forHelm(String command) {
         List<String> translated = flags.stream()
                 .map(flag -> flag.split("=", 2))

@@ -15,10 +15,10 @@ import tools.jackson.databind.JsonNode;
 /**
  * An Event (core/v1), which stands for all occurrences of one message.
  *
- * @param name of the object that it is about, like {@code kind} and {@code uid}
- * @param container "" if it is about the whole object
- * @param node "" unless a kubelet wrote it
- * @param isOfAgent true if it is a verdict of one of our agents
+ * @param name the name of the object that the Event is about. {@code kind} and {@code uid} are that object's too
+ * @param container the container that the Event is about; "" for the whole object
+ * @param node the node whose kubelet wrote the Event; "" if no kubelet did
+ * @param isOfAgent true if one of our agents wrote the Event
  * @param related the namespace and name of a second object, or ""
  */
 public record Event(
@@ -67,12 +67,12 @@ public record Event(
                 Math.max(1, json.at("/series/count").asInt(json.path("count").asInt(1))));
     }
 
-    /** True if it is known to have occurred in this span. The times between the first and the last occurrence are unknown. */
+    /** Returns true if the first or the last occurrence is in this span. The times of the others are unknown. */
     public boolean occurred(Instant from, Instant to) {
         return Stream.of(first, last).anyMatch(time -> !time.isBefore(from) && !time.isAfter(to));
     }
 
-    /** Is equal for Events that say the same, such as those of two containers with one missing image. */
+    /** Returns a key that is equal for Events that say the same, such as for two containers that lack one image. */
     public String id() {
         return reason + ": " + message;
     }

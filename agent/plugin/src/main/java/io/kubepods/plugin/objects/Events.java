@@ -11,18 +11,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Events, and what their absence proves.
+ * A list of Events, with filters. The last three methods say if the list of one pod may lack an Event.
  *
- * @param all the newest first
- * @param isReadable false if they could not be listed
+ * @param all the Events, the newest first
+ * @param isReadable false if the Events could not be listed
  */
 public record Events(List<Event> all, boolean isReadable) {
     public static final Events UNREADABLE = new Events(List.of(), false);
 
-    /** The entry under "Not checked" for them. */
+    /** The entry under "Not checked" if Events cannot be listed. */
     public static final String UNREAD = "Events (they cannot be listed)";
 
-    /** The API server's default. It counts from an Event's last update. */
+    /** How long the API server keeps an Event by default, from the Event's last update. */
     private static final Duration LIFETIME = Duration.ofHours(1);
 
     /** A kubelet sends this many Events about a pod, and then one every five minutes (client-go's events_cache.go). */
@@ -73,7 +73,7 @@ public record Events(List<Event> all, boolean isReadable) {
         return all.isEmpty();
     }
 
-    /** Quotes the newest one. */
+    /** Returns a quote of the newest Event, or {@link Quote#NONE}. */
     public Quote quote(Instant now) {
         return newest().map(event -> event.quote(now)).orElse(Quote.NONE);
     }
@@ -82,14 +82,15 @@ public record Events(List<Event> all, boolean isReadable) {
         return all.stream().mapToLong(Event::count).sum();
     }
 
-    /** For the Events of one pod. */
+    /** Returns true if the kubelet has sent so many Events about this pod that it may have dropped some. */
     public boolean mayBeRateLimited() {
         return where(event -> !event.node().isEmpty()).occurrences() >= BURST;
     }
 
     /**
-     * For the Events of one pod: true if one of the type Normal, such as Killing, may have been dropped at this time. Since 1.32, each type has a limit
-     * of its own (getSpamKey). A later Normal Event shows that the warnings have not used up a common one.
+     * Returns true if the kubelet may have dropped a Normal Event of this pod, such as Killing, at this time. Since
+     * 1.32, each type has its own rate limit (getSpamKey). A later Normal Event shows that warnings have not used up a
+     * shared limit.
      */
     public boolean mayLackNormal(Instant time) {
         Events normal = where(event -> !event.isWarning() && !event.node().isEmpty());
@@ -97,7 +98,10 @@ public record Events(List<Event> all, boolean isReadable) {
                 || (mayBeRateLimited() && normal.since(time).isEmpty());
     }
 
-    /** For the Events of one pod. The kubelet writes some for each start, so a pod without any has lost them. */
+    /**
+     * Returns true if this pod's Events of this time may have expired. The kubelet writes Events for each start, so a
+     * pod without any has lost them.
+     */
     public boolean mayHaveExpired(Instant time, Instant now) {
         Events ofKubelet = where(event -> !event.node().isEmpty());
         boolean hasOlder =

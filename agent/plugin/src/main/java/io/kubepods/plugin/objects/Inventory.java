@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** Lists of objects that only a few verdicts need. A list that was not fetched is unknown, which is not the same as empty. */
+/** Lists of objects that only a few checks need. A list that was not fetched is unknown, and not just empty. */
 public record Inventory(Map<Part, List<JsonNode>> parts) {
     public static final Inventory UNKNOWN = new Inventory(Map.of());
 
@@ -14,7 +14,7 @@ public record Inventory(Map<Part, List<JsonNode>> parts) {
         STORAGE_CLASSES,
         /** Some of the pods that have a host port. */
         PORT_HOLDERS,
-        /** Only the metadata, and only of those that failing pods use. */
+        /** The metadata of the ConfigMaps that failing pods use. */
         CONFIG_MAPS
     }
 

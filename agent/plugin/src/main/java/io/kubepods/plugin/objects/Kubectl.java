@@ -12,7 +12,7 @@ public final class Kubectl {
 
     private Kubectl() {}
 
-    /** @param verb our own words, such as "rollout undo" */
+    /** Returns "kubectl verb kind/name -n namespace flags". The verb is not quoted, so it must be our own words. */
     public static String command(String verb, ObjectRef object, String... flags) {
         String type =
                 object.kind().equals("Deployment") ? "deploy" : object.kind().toLowerCase(Locale.ROOT);
@@ -29,7 +29,7 @@ public final class Kubectl {
         return "kubectl describe node " + quoted(name);
     }
 
-    /** Returns each word after a space. */
+    /** Returns the words, quoted for the shell, each after a space. */
     public static String arguments(List<String> words) {
         return words.stream().map(word -> " " + quoted(word)).collect(Collectors.joining());
     }

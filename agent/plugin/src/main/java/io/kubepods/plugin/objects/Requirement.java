@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** One term of a selector of labels. */
+/** One term of a label selector, such as {@code app in (cart,shop)}. */
 public record Requirement(String key, String operator, List<String> values) {
-    /** For a map of labels, such as a nodeSelector or the selector of a Service. */
+    /** Returns one term for each label in a map, such as a nodeSelector or the selector of a Service. */
     public static List<Requirement> ofLabels(JsonNode labels) {
         return labels.propertyStream()
                 .map(label -> new Requirement(
@@ -19,7 +19,7 @@ public record Requirement(String key, String operator, List<String> values) {
                 .toList();
     }
 
-    /** For matchLabels and matchExpressions. */
+    /** Returns the terms of a selector with matchLabels and matchExpressions. */
     public static List<Requirement> ofSelector(JsonNode selector) {
         return Stream.concat(
                         ofLabels(selector.path("matchLabels")).stream(),
@@ -33,7 +33,7 @@ public record Requirement(String key, String operator, List<String> values) {
         return all.stream().map(Requirement::toString).collect(Collectors.joining(","));
     }
 
-    /** Gt and Lt count as met if the label exists. */
+    /** Returns true if these labels meet the term. Gt and Lt count as met if the label exists. */
     public boolean isMetBy(JsonNode labels) {
         boolean hasValue = labels.has(key) && values.contains(text(labels, key));
         return switch (operator) {
@@ -44,7 +44,7 @@ public record Requirement(String key, String operator, List<String> values) {
         };
     }
 
-    /** As for {@code kubectl -l}. */
+    /** Returns the term in the syntax of {@code kubectl -l}. */
     @Override
     public String toString() {
         String list = " (" + String.join(",", values) + ")";
