@@ -15,15 +15,19 @@ import java.util.Optional;
  * The plugin does not know the names of a chart's values, because Helm stores releases in Secrets.
  */
 public final class DeployedFix {
-    /** Helm 4 applies on the server, where kubectl becomes an owner of the field. It stays one until a forced apply sets another value. */
+    /**
+     * The warning for a direct change. Helm 4 applies on the server, where kubectl becomes an owner of the field.
+     * kubectl stays an owner until a forced apply sets another value.
+     */
     private static final String CONFLICTS = "Helm 4 then needs --force-conflicts for later upgrades and rollbacks.";
 
     private DeployedFix() {}
 
     /**
-     * Only a Helm release keeps the commands, because nothing reverts them before its next upgrade.
+     * Returns the problem with the deployer's advice, if the workload has a deployer. Among deployers, only Helm keeps
+     * the commands, because nothing reverts them before the release's next upgrade.
      *
-     * @param withCommands the same problem as for a workload that kubectl has created
+     * @param withCommands the problem with the commands for a workload that has no deployer
      */
     public static Problem of(Problem problem, Problem withCommands, Controller workload) {
         Deployer deployer = workload.deployer().orElse(null);
@@ -39,13 +43,13 @@ public final class DeployedFix {
                 .build();
     }
 
-    /** For {@code advise}. */
+    /** Returns the advice that {@code advise} gives with its patch for a workload of this deployer. */
     public static String aboutPatch(Deployer deployer) {
         return deployer.advice()
                 + (deployer.tool() == Deployer.Tool.HELM ? " Patch it only in an emergency: " + CONFLICTS : "");
     }
 
-    /** Helm numbers its revisions differently, and keeps them in Secrets. So the user must choose one. */
+    /** Returns the step to roll back. It names no revision, as Helm has its own numbers and keeps them in Secrets. */
     public static Step revert(Step.Undo undo, Deployer deployer) {
         return new Step.Revert(
                 undo.isHealthy()
@@ -53,6 +57,7 @@ public final class DeployedFix {
                         : "If it was healthy before, " + deployer.howToGoBack() + ".");
     }
 
+    /** Returns the command that lists a Helm release's revisions; empty for other tools. */
     public static Optional<String> history(Deployer deployer) {
         return deployer.tool() == Deployer.Tool.HELM && !deployer.name().startsWith("-")
                 ? Optional.of("helm history" + Kubectl.arguments(List.of(deployer.name(), "-n", deployer.namespace())))

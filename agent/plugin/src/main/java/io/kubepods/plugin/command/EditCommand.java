@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the kubectl command that applies the edits of one fix to a workload's template. */
 final class EditCommand {
-    /** Edits come from agents too, so only these values get a command. */
+    /** The values that get a command. Edits come from agents too, so other values are not trusted. */
     private static final Pattern VALUE = Pattern.compile("true|\\d{1,18}[a-zA-Z]{0,2}");
 
     private static final String SHARED_MEMORY_VOLUME = "dev-shm";
@@ -39,7 +39,7 @@ final class EditCommand {
     }
 
     /**
-     * Is empty if the template does not have what the edits change.
+     * Returns the command; empty if an edit is not allowed, or if the template lacks what the edits change.
      *
      * @param name the container of the problem, if it has one
      */
@@ -48,10 +48,10 @@ final class EditCommand {
         return TemplateContainer.find(workload, first.container() == null ? name : first.container())
                 .flatMap(container -> first.isOption()
                         ? OptionCommand.of(container, first)
-                        : new EditCommand(workload, container).of(edits));
+                        : new EditCommand(workload, container).command(edits));
     }
 
-    private Optional<String> of(List<Edit> edits) {
+    private Optional<String> command(List<Edit> edits) {
         Map<SpecField, String> values = new LinkedHashMap<>();
         for (Edit edit : edits) {
             SpecField field = SpecField.of(edit).orElse(null);
@@ -71,7 +71,7 @@ final class EditCommand {
                 && !container.spec().has("startupProbe")) {
             return Optional.of(addStartupProbe(edits.getFirst().to()));
         }
-        return values.entrySet().stream().allMatch(each -> add(each.getKey(), each.getValue()))
+        return values.entrySet().stream().allMatch(each -> addToPatch(each.getKey(), each.getValue()))
                 ? Optional.of(workload.kubectl("patch", "-p", patch.json().toString()))
                 : Optional.empty();
     }
@@ -93,7 +93,7 @@ final class EditCommand {
         return workload.kubectl("set resources", arguments.toArray(String[]::new));
     }
 
-    /** The API server copies the probe, so that its command and headers are not printed. */
+    /** Returns a patch command that copies the liveness probe on the server, so no command or header is printed. */
     private String addStartupProbe(String threshold) {
         String probe = container.pointer() + "/startupProbe";
         ArrayNode steps = patch.json().arrayNode();
@@ -104,23 +104,23 @@ final class EditCommand {
         steps.addObject()
                 .put("op", "add")
                 .put("path", probe + "/failureThreshold")
-                .set("value", value(threshold));
+                .set("value", typedValue(threshold));
         return workload.kubectl("patch", "--type=json", "-p", steps.toString());
     }
 
     /** Adds to the strategic merge patch. Returns false if the template does not allow the change. */
-    private boolean add(SpecField field, String value) {
+    private boolean addToPatch(SpecField field, String value) {
         return switch (field.kind()) {
-            case VOLUME_SIZE -> resize(field.path().getFirst(), value);
+            case VOLUME_SIZE -> resizeEmptyDir(field.path().getFirst(), value);
             case SHARED_MEMORY -> addSharedMemory(value);
-            case ACCEPT_THROTTLING -> accept(value);
+            case ACCEPT_THROTTLING -> addAcceptedProblem(value);
             case OF_POD -> set(patch.spec(), field, value);
             case RESOURCE, PROBE -> set(patch.entry(container.list(), container.name()), field, value);
         };
     }
 
-    /** Keeps what the template already accepts. */
-    private boolean accept(String problem) {
+    /** Adds the problem's id to the template's annotation of accepted problems, and keeps the others. */
+    private boolean addAcceptedProblem(String problem) {
         String metadata = workload.templatePath().replaceFirst("/spec$", "/metadata");
         String all = Stream.concat(PodReader.accepted(workload.json().at(metadata)).stream(), Stream.of(problem))
                 .distinct()
@@ -130,11 +130,11 @@ final class EditCommand {
     }
 
     private boolean set(ObjectNode parent, SpecField field, String value) {
-        TemplatePatch.set(parent, String.join(".", field.path()), value(value));
+        TemplatePatch.set(parent, String.join(".", field.path()), typedValue(value));
         return true;
     }
 
-    private JsonNode value(String text) {
+    private JsonNode typedValue(String text) {
         if (text.equals("true")) {
             return patch.json().booleanNode(true);
         }
@@ -143,18 +143,19 @@ final class EditCommand {
                 : patch.json().stringNode(text);
     }
 
-    private boolean resize(String volume, String size) {
+    /** Sets the volume's sizeLimit. Returns false if the template has no such emptyDir. */
+    private boolean resizeEmptyDir(String volume, String size) {
         patch.entry("volumes", volume).putObject("emptyDir").put("sizeLimit", size);
         return find(workload.template(), "volumes", "name", volume).has("emptyDir");
     }
 
-    /** All containers of a pod share /dev/shm, so all get the volume. */
+    /** Resizes the volume at /dev/shm, or mounts a new one in all containers, which share it. False if that fails. */
     private boolean addSharedMemory(String size) {
         List<JsonNode> containers = elements(workload.template(), "containers");
         for (JsonNode each : containers) {
             JsonNode mount = find(each, "volumeMounts", "mountPath", Edit.SHARED_MEMORY);
             if (!mount.isMissingNode()) {
-                return resize(text(mount, "name"), size);
+                return resizeEmptyDir(text(mount, "name"), size);
             }
         }
         patch.entry("volumes", SHARED_MEMORY_VOLUME)

@@ -24,15 +24,17 @@ public final class FixCommands {
 
     private FixCommands() {}
 
-    /** Adds those that need no template. */
+    /** Returns the problem with the commands that need no template: to undo, to delete, or to set a strategy. */
     public static Problem forActions(Problem problem) {
         return problem.toBuilder()
-                .commands(problem.steps().stream().flatMap(FixCommands::of).toList())
+                .commands(problem.steps().stream().flatMap(FixCommands::commandOf).toList())
                 .build();
     }
 
     /**
-     * @param option of the runtime, which must follow the edits; null if there is none
+     * Returns the problem with the commands that apply its edits; unchanged if the edits get no command.
+     *
+     * @param option the runtime's option that must follow the edits; null if there is none
      * @param stuckPod a pod that the workload would not replace by itself; null if there is none
      */
     public static Problem forEdits(
@@ -57,7 +59,7 @@ public final class FixCommands {
         return result.commands(commands).build();
     }
 
-    private static Stream<String> of(Step step) {
+    private static Stream<String> commandOf(Step step) {
         return switch (step) {
             case Step.Undo undo ->
                 Stream.of(Kubectl.command("rollout undo", undo.workload(), "--to-revision=" + undo.revision()));

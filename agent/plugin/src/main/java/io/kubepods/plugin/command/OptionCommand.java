@@ -16,17 +16,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Writes the command that changes an option of a runtime. It must repeat a whole variable or argument, so it does that only if no secret can be in it. */
+/**
+ * Writes the command that changes an option of a runtime, such as -Xmx. The command must repeat a whole variable or
+ * argument, so it does that only if the text is harmless: no secret can be in it.
+ */
 final class OptionCommand {
-    /** A switch, or an option with a number. */
+    /** Matches an option that cannot hold a secret: a switch, or an option with a number. */
     private static final Pattern HARMLESS = Pattern.compile(
             "-XX:[+-]\\w+|(-X(mx|ms|mn|ss)|-XX:\\w+=|--max[a-z_-]+=)[\\d.]+[kKmMgG]?|-server|-Dfile\\.encoding=UTF-8");
 
-    /** A JVM reads this after its command line. */
+    /** The variable that a JVM reads after its command line, so that the variable's options win. */
     static final String OVERRIDES_JVM = "_JAVA_OPTIONS";
 
     private OptionCommand() {}
 
+    /** Returns the command that changes the option where it is set, or else overrides it; empty if neither is safe. */
     static Optional<String> of(TemplateContainer container, Edit edit) {
         String option = edit.field();
         if (!option.startsWith("-")) {
@@ -38,14 +42,14 @@ final class OptionCommand {
             return Optional.empty();
         }
         JsonNode spec = container.spec();
-        boolean isSetOnce = spec.toString().indexOf(option) == spec.toString().lastIndexOf(option);
-        return inVariable(container, edit)
-                .or(() -> inArgument(container, edit))
-                .filter(_ -> isSetOnce)
+        boolean isSetAtMostOnce = spec.toString().indexOf(option) == spec.toString().lastIndexOf(option);
+        return changeInVariable(container, edit)
+                .or(() -> changeInArgument(container, edit))
+                .filter(_ -> isSetAtMostOnce)
                 .or(() -> override(container, edit));
     }
 
-    private static Optional<String> inVariable(TemplateContainer container, Edit edit) {
+    private static Optional<String> changeInVariable(TemplateContainer container, Edit edit) {
         return objects(container.spec(), "env")
                 .filter(each -> text(each, "name").matches("\\w+")
                         && text(each, "value").contains(edit.field())
@@ -54,7 +58,7 @@ final class OptionCommand {
                 .map(each -> setVariable(container, text(each, "name") + "=" + replaced(text(each, "value"), edit)));
     }
 
-    private static Optional<String> inArgument(TemplateContainer container, Edit edit) {
+    private static Optional<String> changeInArgument(TemplateContainer container, Edit edit) {
         for (String list : List.of("command", "args")) {
             List<String> words = texts(container.spec(), list);
             for (int i = 0; i < words.size(); i++) {
@@ -73,7 +77,10 @@ final class OptionCommand {
         return Optional.empty();
     }
 
-    /** For an option in the image, in a script, or beside a secret. JAVA_TOOL_OPTIONS would replace that of the image, and lose against the command line. */
+    /**
+     * Returns the command that sets {@link #OVERRIDES_JVM}, for an option in the image, in a script, or beside a
+     * secret. JAVA_TOOL_OPTIONS would replace the image's value, and lose against the command line.
+     */
     private static Optional<String> override(TemplateContainer container, Edit edit) {
         JsonNode variable = find(container.spec(), "env", "name", OVERRIDES_JVM);
         boolean isFree = variable.isMissingNode() || isHarmless(text(variable, "value"));
@@ -86,14 +93,15 @@ final class OptionCommand {
         return words(options).allMatch(HARMLESS.asMatchPredicate());
     }
 
+    /** Puts the edit's options last, and drops their old values: "-Xmx1g -Xss1m" becomes "-Xss1m -Xmx2g". */
     private static String replaced(String options, Edit edit) {
-        Set<String> names = words(edit.to()).map(OptionCommand::name).collect(Collectors.toSet());
-        return (words(options).filter(word -> !names.contains(name(word))).collect(Collectors.joining(" ")) + " "
+        Set<String> names = words(edit.to()).map(OptionCommand::optionName).collect(Collectors.toSet());
+        return (words(options).filter(word -> !names.contains(optionName(word))).collect(Collectors.joining(" ")) + " "
                         + edit.to())
                 .strip();
     }
 
-    private static String name(String option) {
+    private static String optionName(String option) {
         return option.replaceFirst("[\\d.]+\\w?$", "");
     }
 

@@ -8,13 +8,13 @@ import java.util.Set;
 /**
  * A field of a pod's template that a command may set. Edits come from agents too, so any other field gets no command.
  *
- * @param path below the container or the pod's spec. For the size of a volume, it is the volume's name
+ * @param path the field's path below the container or the pod's spec. For the size of a volume, the volume's name
  */
 record SpecField(Kind kind, List<String> path) {
-    private static final Set<String> BOUNDS = Set.of("limits", "requests");
+    private static final Set<String> LIMITS_AND_REQUESTS = Set.of("limits", "requests");
     private static final Set<String> RESOURCES = Set.of("cpu", "memory", "ephemeral-storage");
     private static final Set<String> PROBES = Set.of("livenessProbe", "readinessProbe", "startupProbe");
-    private static final Set<String> OF_PROBE =
+    private static final Set<String> PROBE_FIELDS =
             Set.of("timeoutSeconds", "failureThreshold", "httpGet.port", "tcpSocket.port", "grpc.port");
 
     enum Kind {
@@ -38,7 +38,7 @@ record SpecField(Kind kind, List<String> path) {
         } else if (isResource(path)) {
             return Optional.of(new SpecField(Kind.RESOURCE, List.of("resources", path.get(0), path.get(1))));
         }
-        boolean isOfProbe = PROBES.contains(path.get(0)) && OF_PROBE.contains(String.join(".", rest));
+        boolean isOfProbe = PROBES.contains(path.get(0)) && PROBE_FIELDS.contains(String.join(".", rest));
         return isOfProbe ? Optional.of(new SpecField(Kind.PROBE, path)) : Optional.empty();
     }
 
@@ -52,6 +52,6 @@ record SpecField(Kind kind, List<String> path) {
     }
 
     private static boolean isResource(List<String> path) {
-        return path.size() == 2 && BOUNDS.contains(path.get(0)) && RESOURCES.contains(path.get(1));
+        return path.size() == 2 && LIMITS_AND_REQUESTS.contains(path.get(0)) && RESOURCES.contains(path.get(1));
     }
 }

@@ -12,13 +12,13 @@ import tools.jackson.databind.JsonNode;
 /**
  * A container in a workload's template.
  *
- * @param list containers or initContainers
+ * @param list the name of the container's list: containers or initContainers
  */
 record TemplateContainer(Controller workload, String list, int index) {
     /**
-     * Is empty for a container that a webhook adds.
+     * Returns the container with this name; empty if the template lacks it, as for one that a webhook adds.
      *
-     * @param name null for the first one
+     * @param name null for the first container
      */
     static Optional<TemplateContainer> find(Controller workload, @Nullable String name) {
         return Stream.of("containers", "initContainers")

@@ -12,7 +12,7 @@ public final class TemplatePatch {
     private final ObjectNode json = JsonMapper.shared().createObjectNode();
     private final String path;
 
-    /** @param path of the pod's spec in the workload, as a JSON pointer */
+    /** Creates an empty patch. The path is the JSON pointer to the pod's spec in the workload. */
     public TemplatePatch(String path) {
         this.path = path;
     }
@@ -25,14 +25,14 @@ public final class TemplatePatch {
         return json.withObject(path);
     }
 
-    /** Returns the entry of a list such as containers or volumes, which Kubernetes merges by name. */
+    /** Returns the entry with this name in a list such as containers, and adds it if needed. Lists merge by name. */
     public ObjectNode entry(String list, String name) {
         return find(spec(), list, "name", name) instanceof ObjectNode known
                 ? known
                 : spec().withArrayProperty(list).addObject().put("name", name);
     }
 
-    /** @param field below the spec or an entry, such as {@code resources.limits.cpu} */
+    /** Sets a field with a dotted path, such as {@code resources.limits.cpu}, below the spec or an entry. */
     public static void set(ObjectNode parent, String field, JsonNode value) {
         JsonPointer pointer = JsonPointer.compile("/" + field.replace('.', '/'));
         parent.withObject(pointer.head()).set(pointer.last().getMatchingProperty(), value);
