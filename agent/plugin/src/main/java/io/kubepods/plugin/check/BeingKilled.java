@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A program that ignores SIGTERM runs on for its grace period after a failed probe, and only an Event shows that. */
+/**
+ * Reports a container that the kubelet is killing for a failed probe. A program that ignores SIGTERM runs on for its
+ * grace period, and only an Event shows the kill.
+ */
 final class BeingKilled implements PodCheck {
     @Override
     public Stream<Problem> run(KnownPod pod) {

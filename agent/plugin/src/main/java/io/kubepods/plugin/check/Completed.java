@@ -14,7 +14,7 @@ import io.kubepods.plugin.objects.Event;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reports a pod that has ended, unless a termination says why. */
+/** Reports a pod in the phase Succeeded or Failed, unless a known termination already explains that. */
 final class Completed implements PodCheck {
     static final Kind COMPLETED = new Kind(
             "completed", Check.Scope.POD, "The pod or Job has done its work. This is only a note.", "Nothing.");
@@ -52,7 +52,7 @@ final class Completed implements PodCheck {
                 .build();
     }
 
-    /** For a pod whose status has no end that would explain it. */
+    /** Returns the problem of a failed pod whose status has no termination that explains the failure. */
     private static Problem failed(ApiPod pod) {
         Problem.Builder problem = Problem.titled("failed, but the pod's status does not say how")
                 .id(Terminated.ID)

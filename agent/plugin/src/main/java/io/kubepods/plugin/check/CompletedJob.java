@@ -8,15 +8,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** The failed attempts of a Job are over when it has succeeded. An agent sees that only if the last attempt ran on its node. */
+/**
+ * Turns the failed attempts of a Job that has succeeded into notes. An agent knows of the success only if the last
+ * attempt ran on its node.
+ */
 public final class CompletedJob {
     private CompletedJob() {}
 
+    /** Returns true if the Job has succeeded. */
     public static boolean is(Controller job) {
         return !Api.condition(job.json(), "Complete", "True").isMissingNode();
     }
 
-    /** @param json a missing node if the pod was not listed. A pod is named after its Job and its index */
+    /** Returns true if a completed Job owns the pod. If the pod's JSON is a missing node, the pod's name decides. */
     public static boolean owns(List<Controller> owners, ObjectRef pod, JsonNode json) {
         return owners.stream()
                 .filter(CompletedJob::is)
@@ -26,6 +30,7 @@ public final class CompletedJob {
                         : job.owns(json));
     }
 
+    /** Turns the problem into a note if it is about a termination. */
     public static Problem settle(Problem problem) {
         return problem.time() == null
                 ? problem

@@ -26,10 +26,10 @@ final class Deletion implements PodCheck {
             "The pod is being deleted, and has not taken too long yet. This is only a note.",
             "Wait.");
 
-    /** For the kubelet to clean up after the grace period. */
+    /** The time for the kubelet to clean up after the grace period. It applies to a pod with finalizers. */
     private static final Duration CLEANUP = Duration.ofSeconds(30);
 
-    /** The kubelet of a busy node can take half a minute. */
+    /** The time to clean up a pod without finalizers. The kubelet of a busy node can take half a minute. */
     private static final Duration SLOW_CLEANUP = Duration.ofMinutes(2);
 
     @Override
@@ -45,13 +45,13 @@ final class Deletion implements PodCheck {
     private static Problem deletion(ApiPod pod) {
         JsonNode metadata = pod.json().path("metadata");
         Instant deadline = Api.time(metadata, "deletionTimestamp", pod.now());
-        long grace = metadata.path("deletionGracePeriodSeconds").asInt(0);
+        long graceSeconds = metadata.path("deletionGracePeriodSeconds").asInt(0);
         String title = "terminating for " + pod.since(pod.deletedAt());
         List<String> finalizers = texts(metadata, "finalizers");
         if (!pod.isOlder(deadline, finalizers.isEmpty() ? SLOW_CLEANUP : CLEANUP)) {
             return TERMINATING
                     .note(title)
-                    .evidence(grace == 0 ? "" : "Its grace period is " + grace + " s.")
+                    .evidence(graceSeconds == 0 ? "" : "Its grace period is " + graceSeconds + " s.")
                     .build();
         }
         boolean isRunning =

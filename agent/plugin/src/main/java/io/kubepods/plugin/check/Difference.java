@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** One request or limit of a container in two places. An amount is negative if it is not set. */
+/**
+ * A request or limit (the {@code kind}) whose actual amount differs from the other one, such as the template's. Amounts
+ * are in millicores or bytes, and negative if they are not set.
+ */
 record Difference(String container, String kind, String resource, long actual, long other) {
     private static final List<String> KINDS = List.of("limits", "requests");
     private static final List<String> RESOURCES = List.of(Problem.CPU, Problem.MEMORY);
@@ -41,6 +44,7 @@ record Difference(String container, String kind, String resource, long actual, l
         return actual >= 0 && (actual < other || isOtherUnlimited);
     }
 
+    /** Returns true if the actual amount is the lower one, and the problem comes from a lack of this setting. */
     boolean causes(Problem problem) {
         return isLower()
                 && !CpuStolen.isCauseOf(problem)

@@ -11,6 +11,7 @@ import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Described;
+import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,14 +21,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** What a pod's spec and its node say about an exit code. An agent knows this too, but it misses a process that ends within seconds. */
+/** Explains an exit code from the pod's spec and node. An agent misses processes that exit within seconds. */
 final class ExitHints {
     private static final Pattern NODE_JS = Pattern.compile("(^|[\\s/])(node|nodejs|npm|yarn|pnpm)(\\s|$)");
 
-    /** From the start of the container runtime to the kubelet's first report. */
+    /** The time from the start of the container runtime to the kubelet's first report. */
     private static final Duration KUBELET_START = Duration.ofMinutes(2);
 
-    private static final int LOST = 255;
+    private static final int LOST_EXIT_CODE = 255;
 
     private ExitHints() {}
 
@@ -43,9 +44,9 @@ final class ExitHints {
         return hasVariable || NODE_JS.matcher(command).find() ? RuntimeFacts.NODE : null;
     }
 
-    /** Returns the verdict if the node has booted at the end of this instance. */
+    /** Returns a problem if a restart of the node or its runtime has probably terminated this instance. */
     static Optional<Problem.Builder> nodeRestart(
-            TerminatedContainer instance, Instant endedAt, Described node, Events ofPod, Instant now) {
+            TerminatedContainer instance, Instant endedAt, Described node, Events podEvents, Instant now) {
         ContainerExit exit = instance.exit();
         Instant startedAt = instance.startedAt();
         // A program can also exit with 255 by itself, just after the boot.
@@ -56,28 +57,30 @@ final class ExitHints {
                 || (!exit.isLost() && startedAt.plus(KUBELET_START).isAfter(endedAt))) {
             return Optional.empty();
         }
-        Predicate<Instant> isNear =
+        Predicate<Instant> isNearExit =
                 time -> Duration.between(time, endedAt).abs().compareTo(KUBELET_START) <= 0;
         Problem.Builder problem = Stopped.nodeRestarted().id(Stopped.ID);
-        Events boots = node.events().withReason("Rebooted").where(event -> isNear.test(event.first()));
+        Events boots = node.events().withReason("Rebooted").where(event -> isNearExit.test(event.first()));
         if (!boots.isEmpty()) {
             return Optional.of(problem.evidence(boots.quote(now)));
         }
         return Optional.ofNullable(Api.time(Api.condition(node.json(), "Ready", "True"), "lastTransitionTime"))
-                .filter(isNear)
+                .filter(isNearExit)
                 .map(_ -> problem.title("stopped, probably because its node restarted")
                         .suspicion("The node has booted: it became ready again at that time."))
-                .or(
-                        () -> ofPod.withReason("SandboxChanged")
-                                .where(event -> isNear.test(event.last()))
-                                .newest()
-                                .filter(_ -> exit.code() == LOST)
-                                .map(
-                                        event -> problem.title(
-                                                        "stopped, probably because its node or the container runtime restarted")
-                                                .withoutEvidence()
-                                                .evidence(event.quote(now))
-                                                .suspicion(
-                                                        "The runtime has lost the container: it then reports 255, and the pod's sandbox was gone too.")));
+                .or(() -> podEvents
+                        .withReason("SandboxChanged")
+                        .where(event -> isNearExit.test(event.last()))
+                        .newest()
+                        .filter(_ -> exit.code() == LOST_EXIT_CODE)
+                        .map(event -> asLostContainer(problem, event, now)));
+    }
+
+    private static Problem.Builder asLostContainer(Problem.Builder problem, Event sandboxChange, Instant now) {
+        return problem.title("stopped, probably because its node or the container runtime restarted")
+                .withoutEvidence()
+                .evidence(sandboxChange.quote(now))
+                .suspicion(
+                        "The runtime has lost the container: it then reports 255, and the pod's sandbox was gone too.");
     }
 }

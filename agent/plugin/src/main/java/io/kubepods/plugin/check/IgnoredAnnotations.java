@@ -34,25 +34,26 @@ final class IgnoredAnnotations implements PodCheck {
         JsonNode own = pod.api().json().at("/metadata/annotations");
         Workload workload = pod.api().parsed().workload();
         // A Deployment copies its annotations to its ReplicaSet.
-        Stream<String> ofOwners = pod.owners().stream()
+        Stream<String> keysOfOwners = pod.owners().stream()
                 .filter(owner ->
                         owner.owns(pod.api().json()) || workload.equals(new Workload(owner.kind(), owner.name())))
                 .flatMap(owner -> owner.json().at("/metadata/annotations").propertyNames().stream());
         return Stream.concat(
                 own.propertyNames().stream()
                         .flatMap(key ->
-                                meant(key).filter(right -> !own.has(right)).map(right -> misspelt(key, right))),
-                ofOwners.distinct()
-                        .flatMap(key -> meant(key)
+                                resembledKey(key).filter(right -> !own.has(right)).map(right -> misspelt(key, right))),
+                keysOfOwners.distinct()
+                        .flatMap(key -> resembledKey(key)
                                 .filter(right -> !own.has(right))
                                 .map(right -> misplaced(key, right, workload))));
     }
 
-    /** Returns our key that this one resembles, if there is one. */
-    private static Stream<String> meant(String key) {
+    /** Returns the key of ours that this key equals or resembles, if there is one. */
+    private static Stream<String> resembledKey(String key) {
         String lower = key.toLowerCase(Locale.ROOT);
+        boolean hasOurPrefix = lower.startsWith("kubepods");
         return KEYS.stream()
-                .filter(ours -> lower.startsWith("kubepods") ? isNear(name(lower), name(ours)) : isNear(lower, ours))
+                .filter(ours -> hasOurPrefix ? isNear(withoutPrefix(lower), withoutPrefix(ours)) : isNear(lower, ours))
                 .limit(1);
     }
 
@@ -60,7 +61,7 @@ final class IgnoredAnnotations implements PodCheck {
         return NearestNames.distance(one, other) <= MAX_TYPOS;
     }
 
-    private static String name(String key) {
+    private static String withoutPrefix(String key) {
         return key.substring(key.indexOf('/') + 1);
     }
 

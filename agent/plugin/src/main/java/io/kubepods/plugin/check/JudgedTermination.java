@@ -7,9 +7,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One termination with its own verdict. A diagnosis merges equal ones.
+ * One termination with its own problem. In contrast, a pod's diagnosis merges terminations with the same problem.
  *
- * @param record the agent's; null if only Kubernetes knows the termination
+ * @param record the agent's record; null if only Kubernetes knows the termination
  */
 public record JudgedTermination(Problem problem, Termination facts, TerminationReport.@Nullable Entry record) {
     public JudgedTermination map(UnaryOperator<Problem> change) {

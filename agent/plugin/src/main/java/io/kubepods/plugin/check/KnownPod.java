@@ -10,7 +10,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The input of the checks.
+ * One existing pod with all that is known about it before the checks run. It is their input.
  *
  * @param known the agent's problems and notes, and the terminations with their causes
  */
@@ -19,11 +19,12 @@ record KnownPod(ApiPod api, Related related, List<Problem> known, Activity activ
         return related.owners();
     }
 
+    /** Returns the node's condition Ready if the node is not ready, and otherwise a missing node. */
     JsonNode nodeFailure() {
         return related.node().unreadiness();
     }
 
-    /** True if it should run, and its status is up to date. */
+    /** Returns true if the pod should run, and its status is up to date, because its node has not failed. */
     boolean shouldRun() {
         return !api.hasEnded() && !api.isDeleted() && nodeFailure().isMissingNode();
     }
@@ -32,7 +33,7 @@ record KnownPod(ApiPod api, Related related, List<Problem> known, Activity activ
         return shouldRun() && !api.node().isEmpty();
     }
 
-    /** What the agent sees of this container now. */
+    /** Returns what the agent sees of this container now. */
     ProbeFix.Seen seen(String container) {
         List<Problem> measured = known.stream()
                 .filter(each -> container.equals(each.container()) && each.time() == null)
@@ -46,6 +47,7 @@ record KnownPod(ApiPod api, Related related, List<Problem> known, Activity activ
                         each -> container.equals(each.container()) && each.id().equals(ProbeKill.ID) && !each.isNote());
     }
 
+    /** Returns true if the container has a termination that is a problem, and that was no kill by the kubelet. */
     boolean hasCrashed(String container) {
         return known.stream()
                 .anyMatch(each -> container.equals(each.container())

@@ -16,21 +16,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Corrects an OOM kill at a memory limit that has been raised since. An agent sees that in a pod, but not in a template. */
+/** Corrects an OOM kill whose memory limit has been raised since. An agent sees raises in pods, not in templates. */
 final class LaterRaise {
     private LaterRaise() {}
 
-    /** @param pod null if it was deleted */
+    /** Adds a later raise to an OOM kill. For a deleted pod (null), the kill then becomes a note. */
     static Problem addTo(Problem problem, PodReport report, @Nullable ApiPod pod, List<Controller> owners) {
         String container = problem.container();
-        if (container == null || !isAtOwnLimit(problem, report)) {
+        if (container == null || !isKillAtOwnLimit(problem, report)) {
             return problem;
         }
         return report.history().stream()
                 .filter(run -> run.containerId().equals(problem.containerId()))
                 .flatMap(run -> Stream.ofNullable(run.limitBytes()))
                 .findFirst()
-                .flatMap(hit -> pod == null ? raiseInTemplate(owners, container, hit) : raiseInPod(pod, container, hit))
+                .flatMap(hitBytes -> pod == null
+                        ? raiseInTemplate(owners, container, hitBytes)
+                        : raiseInPod(pod, container, hitBytes))
                 .map(raise -> problem.toBuilder()
                         .severity(pod == null ? 0 : problem.severity())
                         .evidence(raise)
@@ -39,7 +41,7 @@ final class LaterRaise {
                 .orElse(problem);
     }
 
-    private static boolean isAtOwnLimit(Problem problem, PodReport report) {
+    private static boolean isKillAtOwnLimit(Problem problem, PodReport report) {
         return problem.id().equals(OomKilled.ID)
                 && !problem.cause().is(Cause.Kind.FAILED_RESIZE)
                 && report.terminations().stream()
@@ -48,17 +50,17 @@ final class LaterRaise {
                         .anyMatch(cause -> cause.is(OomCause.CONTAINER_LIMIT));
     }
 
-    /** The status has the limit that is enforced, which a pending resize has not changed. */
-    private static Optional<String> raiseInPod(ApiPod pod, String container, long hit) {
+    /** Describes a higher limit of the pod. The status comes first, because a pending resize has not changed it. */
+    private static Optional<String> raiseInPod(ApiPod pod, String container, long hitBytes) {
         JsonNode status = pod.statusOf(container);
-        return limitAbove(status.has("resources") ? status : pod.specOf(container), hit)
+        return limitAbove(status.has("resources") ? status : pod.specOf(container), hitBytes)
                 .map(limit -> "Its limits.memory is " + limit + " now.");
     }
 
-    private static Optional<String> raiseInTemplate(List<Controller> owners, String container, long hit) {
+    private static Optional<String> raiseInTemplate(List<Controller> owners, String container, long hitBytes) {
         for (Controller owner : owners) {
             List<JsonNode> containers = elements(owner.template(), "initContainers", "containers");
-            Optional<String> limit = limitAbove(ApiPod.named(containers, container), hit);
+            Optional<String> limit = limitAbove(ApiPod.named(containers, container), hitBytes);
             if (limit.isPresent()) {
                 return Optional.of("The template of " + owner + " has a higher limits.memory: " + limit.get() + ".");
             }
@@ -66,7 +68,7 @@ final class LaterRaise {
         return Optional.empty();
     }
 
-    /** The kernel rounds a limit down to whole pages, of up to 64Ki. */
+    /** Returns the memory limit if it is at least 64Ki higher. The kernel rounds down to pages of up to 64Ki. */
     private static Optional<String> limitAbove(JsonNode container, long bytes) {
         long limit = Difference.amount(container, "limits", Problem.MEMORY);
         return limit - bytes >= 64 << 10 ? Optional.of(QuantityText.bytes(limit)) : Optional.empty();

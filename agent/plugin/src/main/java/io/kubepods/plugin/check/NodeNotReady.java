@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Reports a pod that has lost its node. */
+/** Reports a pod whose node is not ready. */
 final class NodeNotReady implements PodCheck {
     static final Kind NODE_NOT_READY = new Kind(
             "node_not_ready",

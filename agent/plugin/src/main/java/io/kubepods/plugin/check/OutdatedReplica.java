@@ -11,7 +11,10 @@ import java.util.Comparator;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** A StatefulSet with OrderedReady updates nothing while a pod is not ready (kubernetes#67250). Adds that to the pod's worst problem. */
+/**
+ * Adds to a pod's worst problem that its StatefulSet keeps the pod on an old template. With OrderedReady, a StatefulSet
+ * updates nothing while a pod is not ready (kubernetes#67250).
+ */
 final class OutdatedReplica implements Amendment {
     @Override
     public void apply(KnownPod pod, List<Problem> problems) {
@@ -21,20 +24,19 @@ final class OutdatedReplica implements Amendment {
     private static void apply(ApiPod pod, Controller owner, List<Problem> problems) {
         JsonNode spec = owner.json().path("spec");
         JsonNode labels = pod.json().at("/metadata/labels");
-        String revision = text(owner.json().path("status"), "updateRevision");
-        boolean isKept = owner.kind().equals("StatefulSet")
+        String newRevision = text(owner.json().path("status"), "updateRevision");
+        boolean isKeptOnOldTemplate = owner.kind().equals("StatefulSet")
                 && owner.owns(pod.json())
                 && !text(spec, "podManagementPolicy").equals("Parallel")
-                && !revision.isEmpty()
-                && !revision.equals(text(labels, "controller-revision-hash"))
+                && !newRevision.isEmpty()
+                && !newRevision.equals(text(labels, "controller-revision-hash"))
                 && labels.path("apps.kubernetes.io/pod-index").asInt(0)
                         >= spec.at("/updateStrategy/rollingUpdate/partition").asInt(0)
                 && !Api.condition(pod.json(), "Ready", "False").isMissingNode()
                 && !pod.isDeleted();
-        if (!isKept) {
+        if (!isKeptOnOldTemplate) {
             return;
         }
-
         problems.stream()
                 .filter(each -> !each.isNote())
                 .max(Comparator.comparingInt(Problem::severity))

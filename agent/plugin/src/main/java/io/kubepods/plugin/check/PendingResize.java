@@ -11,7 +11,7 @@ import io.kubepods.plugin.objects.ApiPod;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** Adds a resize that is not applied, and corrects the fixes that ask for it. */
+/** Reports a resize that is deferred or has failed, and corrects fixes that ask for the deferred raise. */
 final class PendingResize implements Amendment {
     static final Kind RESIZE_DEFERRED = new Kind(
             "resize_deferred",
@@ -34,9 +34,9 @@ final class PendingResize implements Amendment {
         ApiPod pod = known.api();
         JsonNode pending = Api.condition(pod.json(), "PodResizePending", "True");
         JsonNode progress = Api.condition(pod.json(), "PodResizeInProgress", "True");
-        String says = Api.says(text(pending, "message"));
+        String pendingMessage = Api.says(text(pending, "message"));
         problems.replaceAll(each -> each.id().equals(ResizeInfeasible.ID)
-                ? each.toBuilder().evidence(says).build()
+                ? each.toBuilder().evidence(pendingMessage).build()
                 : each);
         if (text(progress, "reason").equals("Error")) {
             problems.add(RESIZE_FAILED
@@ -46,16 +46,19 @@ final class PendingResize implements Amendment {
                     .build());
         }
         // Before 1.33, the status has a field instead of the condition.
-        if (!text(pending, "reason").equals("Deferred")
-                && !text(pod.status(), "resize").equals("Deferred")) {
-            return;
+        if (text(pending, "reason").equals("Deferred")
+                || text(pod.status(), "resize").equals("Deferred")) {
+            addDeferred(pod, pendingMessage, problems);
         }
+    }
+
+    private static void addDeferred(ApiPod pod, String pendingMessage, List<Problem> problems) {
         Problem.Builder deferred = RESIZE_DEFERRED.problem(30, "a resize is deferred: it waits for room on the node");
         for (JsonNode status : pod.statuses()) {
             String name = text(status, "name");
-            for (Difference each : status.has("resources")
-                    ? Difference.between(name, status, pod.specOf(name))
-                    : List.<Difference>of()) {
+            List<Difference> unapplied =
+                    status.has("resources") ? Difference.between(name, status, pod.specOf(name)) : List.of();
+            for (Difference each : unapplied) {
                 deferred.evidence(each.setting() + " of " + name + " is still " + each.format(each.actual()) + ", not "
                         + each.format(each.other()) + ".");
                 String fix = "The raise of its " + each.setting() + " to " + each.format(each.other())
@@ -64,7 +67,7 @@ final class PendingResize implements Amendment {
                         each.causes(problem) ? problem.toBuilder().fix(fix).build() : problem);
             }
         }
-        problems.add(deferred.evidence(says)
+        problems.add(deferred.evidence(pendingMessage)
                 .fix("Free room on the node, or replace the pod so that it can move to another.")
                 .build());
     }

@@ -22,7 +22,7 @@ public final class PluginCatalogue {
             new KeptRunning(),
             new IgnoredAnnotations());
 
-    /** Each gets the result of the one before. */
+    /** The steps after the checks, in their order. Each step gets the result of the one before. */
     static final List<Amendment> AMENDMENTS = List.of(
             new TemplateDifference(),
             new OutdatedReplica(),
@@ -44,7 +44,7 @@ public final class PluginCatalogue {
 
     private PluginCatalogue() {}
 
-    /** Unlike {@link Problem#has}, this also knows the plugin's kinds. */
+    /** Returns true if the problem's kind has the trait. Unlike {@link Problem#has}, it knows the plugin's kinds. */
     public static boolean has(Problem problem, Trait trait) {
         return problem.has(trait)
                 || KINDS.stream()

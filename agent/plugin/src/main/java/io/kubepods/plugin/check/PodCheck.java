@@ -5,9 +5,9 @@ import io.kubepods.diagnosis.problems.Problem;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Looks for problems of one existing pod. It does not see what other checks find. {@link PluginCatalogue} lists all checks. */
+/** Finds problems of one existing pod, without seeing other checks' results. {@link PluginCatalogue} lists all. */
 interface PodCheck {
-    /** The kinds of problems that this check defines. It may also report those of the agent or of another check. */
+    /** Returns the kinds of problems that this check defines. It may also report the agent's or another check's. */
     default List<Kind> kinds() {
         return List.of();
     }

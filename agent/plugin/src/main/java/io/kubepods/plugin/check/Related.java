@@ -11,12 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known beside a pod itself.
+ * The objects and logs that belong to a pod, and that its checks need.
  *
- * @param owners workloads, among which may be its controller
- * @param claims by name; only those of pods without a node
- * @param logs of its own containers
- * @param rollout null if it is unknown
+ * @param owners workloads, among which may be the pod's controller
+ * @param claims the PersistentVolumeClaims by name; only those of pods without a node
+ * @param logs the logs of the pod's containers
+ * @param rollout the rollout of the pod's workload; null if it is unknown
  */
 public record Related(
         Described node,

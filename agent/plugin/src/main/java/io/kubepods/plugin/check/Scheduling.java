@@ -31,8 +31,8 @@ final class Scheduling implements PodCheck {
             "The pod has no node: none fits, its claim has no volume, it has scheduling gates, or no scheduler has handled it for 30 s.",
             "`explain` quotes the scheduler. Change what the pod asks for, or add a node that fits.");
 
-    private static final Duration USUAL = Duration.ofSeconds(30);
-    private static final Duration PROVISIONING = Duration.ofMinutes(1);
+    private static final Duration USUAL_WAIT = Duration.ofSeconds(30);
+    private static final Duration PROVISIONING_WAIT = Duration.ofMinutes(1);
     private static final int SEVERITY = 70;
 
     @Override
@@ -65,7 +65,8 @@ final class Scheduling implements PodCheck {
                 PendingClaim.of(pod, claims, text(refusal, "message")).orElse(null);
         if (claim != null) {
             String title = waited + ": its claim " + claim.name() + " has no volume";
-            if (refusal.isMissingNode() && !pod.isOlder(pod.created(), claim.hasFailed() ? USUAL : PROVISIONING)) {
+            Duration normalWait = claim.hasFailed() ? USUAL_WAIT : PROVISIONING_WAIT;
+            if (refusal.isMissingNode() && !pod.isOlder(pod.created(), normalWait)) {
                 return Startup.STARTING.note(title + " yet").build();
             }
             return claim.addTo(UNSCHEDULABLE.problem(SEVERITY, title), inventory, pod.now())
@@ -73,21 +74,9 @@ final class Scheduling implements PodCheck {
                     .build();
         }
         if (!refusal.isMissingNode()) {
-            String nominated = text(pod.status(), "nominatedNodeName");
-            boolean isFull = text(refusal, "reason").equals("Unschedulable");
-            return new NodeFit(pod, inventory)
-                    .addTo(UNSCHEDULABLE
-                            .problem(SEVERITY, waited + (isFull ? ": no node fits" : ""))
-                            .fix(Refusal.fix(pod.refusal())))
-                    .evidence(Api.says(text(refusal, "message")))
-                    .evidence(demands(pod))
-                    .evidence(nominated.isEmpty() ? "" : "The scheduler expects room for it on node " + nominated + ".")
-                    .evidence(pod.events()
-                            .where(event -> !event.reason().equals("FailedScheduling"))
-                            .quote(pod.now()))
-                    .build();
+            return refused(pod, refusal, inventory, waited);
         }
-        if (!pod.isOlder(pod.created(), USUAL)) {
+        if (!pod.isOlder(pod.created(), USUAL_WAIT)) {
             return Startup.STARTING.note(waited).build();
         }
         return UNSCHEDULABLE
@@ -101,7 +90,24 @@ final class Scheduling implements PodCheck {
                 .build();
     }
 
-    /** The scheduler's message has no values. */
+    private static Problem refused(ApiPod pod, JsonNode refusal, Inventory inventory, String waited) {
+        String nominated = text(pod.status(), "nominatedNodeName");
+        boolean fitsNowhere = text(refusal, "reason").equals("Unschedulable");
+        Problem.Builder problem = UNSCHEDULABLE
+                .problem(SEVERITY, waited + (fitsNowhere ? ": no node fits" : ""))
+                .fix(Refusal.fix(pod.refusal()));
+        return new NodeFit(pod, inventory)
+                .addTo(problem)
+                .evidence(Api.says(text(refusal, "message")))
+                .evidence(demands(pod))
+                .evidence(nominated.isEmpty() ? "" : "The scheduler expects room for it on node " + nominated + ".")
+                .evidence(pod.events()
+                        .where(event -> !event.reason().equals("FailedScheduling"))
+                        .quote(pod.now()))
+                .build();
+    }
+
+    /** Returns a sentence with what the pod asks of a node, because the scheduler's message has no values. */
     private static String demands(ApiPod pod) {
         StringJoiner demands = new StringJoiner(", ", "It asks for ", ".").setEmptyValue("");
         Quantities requests = pod.parsed().info().resources().requests();

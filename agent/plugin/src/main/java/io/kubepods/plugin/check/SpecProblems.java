@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs those checks of the agent that need only the spec, because a pod may have no agent, or an older one. */
+/** Runs the agent's checks that need only the spec, because a pod may have no agent, or an older one. */
 final class SpecProblems implements PodCheck {
     @Override
     public Stream<Problem> run(KnownPod pod) {
@@ -23,8 +23,8 @@ final class SpecProblems implements PodCheck {
         Instant now = pod.api().now();
         List<Facts> facts = new ArrayList<>(List.of(Facts.ofSpec(now, null, parsed)));
         parsed.info().spec().allContainers().forEach(each -> facts.add(Facts.ofSpec(now, each.name(), parsed)));
-        Set<String> known = pod.known().stream().map(Problem::id).collect(Collectors.toSet());
+        Set<String> knownIds = pod.known().stream().map(Problem::id).collect(Collectors.toSet());
         return Diagnosis.of(facts, List.of()).problems().stream()
-                .filter(each -> each.has(Trait.OF_SPEC) && !known.contains(each.id()));
+                .filter(each -> each.has(Trait.OF_SPEC) && !knownIds.contains(each.id()));
     }
 }

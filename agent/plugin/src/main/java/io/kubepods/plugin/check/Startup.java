@@ -44,14 +44,14 @@ public final class Startup implements PodCheck {
             "The pod is starting, and has not taken too long yet. This is only a note.",
             "Wait.");
 
-    /** A first failed attempt to mount a volume or to create the sandbox is common. */
+    /** How long the setup may fail unreported. A first failure to mount a volume or create the sandbox is common. */
     private static final Duration FIRST_RETRIES = Duration.ofSeconds(15);
 
     static final Duration LONG_INIT = Duration.ofMinutes(1);
     private static final Duration LONG_MIGRATION = Duration.ofMinutes(5);
     private static final Duration LONG_ADMISSION = Duration.ofMinutes(1);
-    private static final int FAILED = 70;
-    static final int SLOW = 40;
+    private static final int FAILED_SEVERITY = 70;
+    static final int SLOW_SEVERITY = 40;
     /** runc says this with the driver systemd, if the kubelet uses cgroupfs (libcontainer/specconv/spec_linux.go). */
     private static final String NOT_A_SLICE = "expected cgroupsPath to be of format";
 
@@ -62,13 +62,14 @@ public final class Startup implements PodCheck {
 
     @Override
     public Stream<Problem> run(KnownPod pod) {
-        Set<String> ended = pod.known().stream()
+        Set<String> terminated = pod.known().stream()
                 .filter(each -> each.time() != null)
                 .flatMap(each -> Stream.ofNullable(each.container()))
                 .collect(Collectors.toSet());
-        return pod.shouldRunOnNode() ? problems(pod.api(), ended).stream() : Stream.empty();
+        return pod.shouldRunOnNode() ? problems(pod.api(), terminated).stream() : Stream.empty();
     }
 
+    /** Adds to a new pod's problems if an old pod of its rollout is in the way. */
     static void addOldPods(KnownPod pod, List<Problem> problems) {
         Rollout rollout = pod.related().rollout();
         if (rollout != null) {
@@ -79,7 +80,7 @@ public final class Startup implements PodCheck {
         }
     }
 
-    /** The status may lack the exit, or it may look harmless or over. */
+    /** Reports CrashLoopBackOff if no problem is known, because the exit is missing, or looks harmless or over. */
     static void addBackOffs(KnownPod pod, List<Problem> problems) {
         if (!pod.shouldRunOnNode()
                 || !problems.stream().allMatch(Problem::isNote)
@@ -90,33 +91,33 @@ public final class Startup implements PodCheck {
                 .filter(status -> text(status.at("/state/waiting"), "reason").equals("CrashLoopBackOff"))
                 .map(status -> text(status, "name"))
                 .forEach(name -> problems.add(NOT_STARTED
-                        .problem(FAILED, "is in CrashLoopBackOff, and the cause is not known")
+                        .problem(FAILED_SEVERITY, "is in CrashLoopBackOff, and the cause is not known")
                         .container(name, null)
                         .fix("Read its last log.")
-                        .lookup(Kubectl.logs(pod.api().ref(), name, true))
+                        .lookup(Kubectl.logs(pod.api().ref(), name, /* isPrevious= */ true))
                         .build()));
     }
 
-    /** @param ended the containers whose end is a problem already */
-    private static List<Problem> problems(ApiPod pod, Set<String> ended) {
+    /** Returns why containers have not started. {@code terminated} names those with a known termination. */
+    private static List<Problem> problems(ApiPod pod, Set<String> terminated) {
         List<Problem> found = new ArrayList<>();
         List<Unready> creating = new ArrayList<>();
         for (Unready container : pod.parsed().lifecycle().unready()) {
             String reason = container.waiting();
             if (reason == null
                     || (container.waitsAfterEnd()
-                            && ended.contains(container.container())
+                            && terminated.contains(container.container())
                             && !Acceptance.includesEnd(pod.parsed().accepted()))) {
                 continue;
             }
-            if (container.dueAt().isAfter(container.since())) {
+            if (container.dueAt().isAfter(container.since())) { // the kubelet is given time for this state
                 creating.add(container);
             } else {
-                found.add(failed(pod, container, reason));
+                found.add(cannotStart(pod, container, reason));
             }
         }
         if (found.isEmpty() && !creating.isEmpty()) {
-            found.add(setup(pod, creating.getFirst()));
+            found.add(inSetup(pod, creating.getFirst()));
         }
         objects(pod.status(), "initContainerStatuses")
                 .forEach(init -> runningInit(pod, init).ifPresent(found::add));
@@ -126,7 +127,7 @@ public final class Startup implements PodCheck {
         return found;
     }
 
-    private static Problem failed(ApiPod pod, Unready container, String reason) {
+    private static Problem cannotStart(ApiPod pod, Unready container, String reason) {
         String message =
                 pod.statusOf(container.container()).at("/state/waiting/message").asString("");
         // The status of a back-off may lack the error. Events such as "Error: ErrImagePull" only repeat the reason.
@@ -140,7 +141,7 @@ public final class Startup implements PodCheck {
                         event.message().replaceFirst("^(Error|Failed to \\w+ image \"[^\"]*\"): ", "")))
                 .isPresent();
         return NOT_STARTED
-                .problem(FAILED, "not started for " + pod.since(container.since()) + ": " + reason)
+                .problem(FAILED_SEVERITY, "not started for " + pod.since(container.since()) + ": " + reason)
                 .container(container.container(), null)
                 .cause(new Cause(Cause.Kind.CONTAINER_WAITS, reason))
                 .evidence(Api.says(message))
@@ -152,47 +153,29 @@ public final class Startup implements PodCheck {
                 .build();
     }
 
-    /** The status says only ContainerCreating while the kubelet sets up volumes, the sandbox and the image. */
-    private static Problem setup(ApiPod pod, Unready container) {
+    /** Explains the state ContainerCreating, in which the kubelet sets up volumes, the sandbox and the image. */
+    private static Problem inSetup(ApiPod pod, Unready container) {
         String waited = "not started for " + pod.since(container.since());
         Events events = pod.events().since(container.since());
-        Instant progress = events.withReason("Pulling", "Pulled", "Created", "Started", "SuccessfulAttachVolume")
+        Instant lastProgressAt = events.withReason("Pulling", "Pulled", "Created", "Started", "SuccessfulAttachVolume")
                 .newest()
                 .map(Event::last)
                 .orElse(Instant.MIN);
         Events obstacles = events.where(
-                event -> event.isWarning() && event.last().isAfter(progress) && Warnings.blocksSetup(event));
+                event -> event.isWarning() && event.last().isAfter(lastProgressAt) && Warnings.blocksSetup(event));
         Event obstacle = obstacles.newest().orElse(null);
         if (obstacle != null && pod.isOlder(container.since(), FIRST_RETRIES)) {
-            Problem.Builder problem = NOT_STARTED.problem(FAILED, waited + ": " + obstacle.reason());
-            // The newest one may only say that a wait has timed out.
-            obstacles.all().stream().limit(2).forEach(each -> problem.evidence(each.quote(pod.now())));
-            if (obstacle.message().contains(NOT_A_SLICE)) {
-                return problem.title(waited + ": " + CgroupDrivers.CAUSE)
-                        .fix(
-                                "The runtime uses the driver systemd, so set cgroupDriver: systemd in the kubelet's configuration.")
-                        .fixedBy(Problem.OPERATOR)
-                        .build();
-            }
-            JsonNode main = pod.spec().at("/containers/0");
-            if (StartFailures.describeIfLimitTooLow(problem, obstacle.message(), main)) {
-                return problem.container(text(main, "name"), null).build();
-            }
-            boolean lacksSource = obstacle.reason().equals("FailedMount")
-                    && obstacle.message().matches(".*(secret|configmap) \\S+ not found");
-            return problem.cause(lacksSource ? Cause.of(Cause.Kind.MISSING_VOLUME_SOURCE) : Cause.UNKNOWN)
-                    .fix(StartFailures.fix(pod, obstacle.reason(), obstacle.message()))
-                    .build();
+            return blockedSetup(pod, waited, obstacle, obstacles);
         }
         if (!container.isOverdue(pod.now())) {
             return STARTING.note("starting for " + pod.since(container.since()))
                     .evidence(events.quote(pod.now()))
                     .build();
         }
-        Events ownership = events.withReason("VolumePermissionChangeInProgress").since(progress);
+        Events ownership = events.withReason("VolumePermissionChangeInProgress").since(lastProgressAt);
         if (!ownership.isEmpty()) {
             return NOT_STARTED
-                    .problem(SLOW, waited + ": the kubelet changes the owner of each file in its volume")
+                    .problem(SLOW_SEVERITY, waited + ": the kubelet changes the owner of each file in its volume")
                     .evidence(ownership.quote(pod.now()))
                     .fix(
                             "Let it finish. For the next start, set fsGroupChangePolicy: OnRootMismatch in the pod's securityContext.")
@@ -203,7 +186,7 @@ public final class Startup implements PodCheck {
                         .withReason("Started")
                         .isEmpty();
         return NOT_STARTED
-                .problem(SLOW, waited + ": " + container.waiting())
+                .problem(SLOW_SEVERITY, waited + ": " + container.waiting())
                 .evidence(events.quote(pod.now()))
                 .suspicion(isInHook ? "The postStart hook of " + container.container() + " has not returned." : null)
                 .fix(
@@ -213,6 +196,29 @@ public final class Startup implements PodCheck {
                 .build();
     }
 
+    private static Problem blockedSetup(ApiPod pod, String waited, Event newest, Events obstacles) {
+        Problem.Builder problem = NOT_STARTED.problem(FAILED_SEVERITY, waited + ": " + newest.reason());
+        // The newest Event may only say that a wait has timed out, so two are quoted.
+        obstacles.all().stream().limit(2).forEach(each -> problem.evidence(each.quote(pod.now())));
+        if (newest.message().contains(NOT_A_SLICE)) {
+            return problem.title(waited + ": " + CgroupDrivers.CAUSE)
+                    .fix(
+                            "The runtime uses the driver systemd, so set cgroupDriver: systemd in the kubelet's configuration.")
+                    .fixedBy(Problem.OPERATOR)
+                    .build();
+        }
+        JsonNode main = pod.spec().at("/containers/0");
+        if (StartFailures.describeIfLimitTooLow(problem, newest.message(), main)) {
+            return problem.container(text(main, "name"), null).build();
+        }
+        boolean lacksSource = newest.reason().equals("FailedMount")
+                && newest.message().matches(".*(secret|configmap) \\S+ not found");
+        return problem.cause(lacksSource ? Cause.of(Cause.Kind.MISSING_VOLUME_SOURCE) : Cause.UNKNOWN)
+                .fix(StartFailures.fix(pod, newest.reason(), newest.message()))
+                .build();
+    }
+
+    /** Returns a note for a running init container, or a problem after five minutes; empty for a sidecar. */
     private static Optional<Problem> runningInit(ApiPod pod, JsonNode status) {
         String name = text(status, "name");
         Instant startedAt = Api.time(status.at("/state/running"), "startedAt");
@@ -223,11 +229,11 @@ public final class Startup implements PodCheck {
         Problem.Builder problem = STARTING.note(title);
         if (pod.isOlder(startedAt, LONG_INIT)) {
             problem = pod.isOlder(startedAt, LONG_MIGRATION)
-                    ? NOT_STARTED.problem(SLOW, title)
+                    ? NOT_STARTED.problem(SLOW_SEVERITY, title)
                     : problem.suspicion("It is still at work, or it waits for something.");
             problem.evidence("The pod's other containers start only when it has completed.")
                     .fix("If that is longer than usual, see what it waits for.")
-                    .lookup(Kubectl.logs(pod.ref(), name, false));
+                    .lookup(Kubectl.logs(pod.ref(), name, /* isPrevious= */ false));
         }
         return Optional.of(problem.container(name, null).build());
     }
@@ -239,7 +245,7 @@ public final class Startup implements PodCheck {
             return STARTING.note("starting for " + pod.since(since)).build();
         }
         return NOT_STARTED
-                .problem(FAILED, "not started for " + pod.since(since) + ": no kubelet has reported on it")
+                .problem(FAILED_SEVERITY, "not started for " + pod.since(since) + ": no kubelet has reported on it")
                 .evidence(Api.says(text(pod.status(), "message")))
                 .fix("Check that the node " + pod.node() + " exists, and that its kubelet runs.")
                 .fixedBy(Problem.OPERATOR)

@@ -11,7 +11,7 @@ import io.kubepods.plugin.objects.Controller;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** Compares a pod's requests and limits with its template. A fix must name the place where a value is set. */
+/** Reports requests and limits that differ from the pod's template. A fix must name where a value is set. */
 public final class TemplateDifference implements Amendment {
     public static final Kind DIFFERS_FROM_TEMPLATE = new Kind(
             "differs_from_template",

@@ -41,7 +41,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Proves or refutes what is suspected about an end, and adds the messages that only the plugin may show. */
+/**
+ * Proves or refutes the suspected cause of a termination with Events, and adds messages that only the plugin may show.
+ * An instance is one run of a container.
+ */
 final class TerminationProofs {
     static final Kind HOOK_FAILED = new Kind(
                     "hook_failed",
@@ -50,15 +53,15 @@ final class TerminationProofs {
                     "Fix the hook. The kubelet's log has its output.")
             .with(Trait.KILLED_BY_KUBELET);
 
-    /** Ends for which SIGTERM from the kubelet is a possible cause. */
-    private static final Set<TerminationCause> EXITS =
+    /** The causes of a termination that may hide a SIGTERM from the kubelet. */
+    private static final Set<TerminationCause> MAY_BE_SIGTERM =
             Set.of(TerminationCause.KILLED, TerminationCause.ERROR, TerminationCause.EXITED, TerminationCause.UNKNOWN);
 
-    private static final int BOOT_SEVERITY = 30;
+    private static final int MAX_BOOT_SEVERITY = 30;
     private static final String HOOK_TITLE = "killed because its postStart hook failed";
-    private static final Pattern PLANNED = Pattern.compile("definition changed|resize requires restart");
+    private static final Pattern PLANNED_RESTART = Pattern.compile("definition changed|resize requires restart");
 
-    /** If the status never shows an end, the kubelet has noticed it late. Its Events can be this late too. */
+    /** How late the kubelet's Events can be for an exit that the status never shows, because it was noticed late. */
     private static final Duration LATE_NOTICE = Duration.ofSeconds(30);
 
     private static final Pattern NO_PROGRAM = Pattern.compile("exec: \"|executable file");
@@ -73,9 +76,11 @@ final class TerminationProofs {
     private final Set<String> notChecked;
 
     /**
-     * @param pod null if it no longer exists
-     * @param all of all pods with its name
-     * @param notChecked gets what Events cannot decide
+     * Prepares the proofs for the terminations of all pods with one name.
+     *
+     * @param pod the pod that has this name now; null if there is none
+     * @param all the Events of all pods with this name
+     * @param notChecked receives the questions that Events cannot decide
      */
     TerminationProofs(
             @Nullable ApiPod pod, Events all, Described node, Activity activity, Instant now, Set<String> notChecked) {
@@ -87,40 +92,21 @@ final class TerminationProofs {
         this.notChecked = notChecked;
     }
 
-    Problem join(ObservedTermination end) {
+    /** Returns the termination's problem, corrected by Events and completed from the pod's status. */
+    Problem judge(ObservedTermination end) {
         String uid = end.facts().podUid();
-        ApiPod same = pod != null && pod.parsed().uid().equals(uid) ? pod : null;
-        Events events = same == null ? all.about(uid) : same.events();
+        ApiPod samePod = pod != null && pod.parsed().uid().equals(uid) ? pod : null;
+        Events events = samePod == null ? all.about(uid) : samePod.events();
         TerminatedContainer instance = end.instance();
-        Optional<Problem.Builder> boot = Optional.ofNullable(instance)
-                .filter(each -> !TerminatedContainer.NODE_RESTART.equals(each.stoppedFor()))
-                .flatMap(each -> ExitHints.nodeRestart(each, end.facts().time(), node, events, now));
-        Problem.Builder problem;
-        if (instance == null) {
-            problem = ofPod(end, events);
-        } else if (instance.killer() != null && instance.killer().isProven()) {
-            problem = end.problem().toBuilder();
-        } else if (boot.isPresent()) {
-            problem = replace(end, instance, boot.get())
-                    .severity(Math.min(end.problem().severity(), BOOT_SEVERITY));
-        } else if (instance.stoppedFor() != null) {
-            problem = ofStopped(end, instance, events);
-        } else if (EXITS.contains(end.facts().cause()) && instance.gracePeriodSeconds() == null) {
-            problem = ofExit(
-                    end,
-                    instance,
-                    same == null ? MissingNode.getInstance() : same.specOf(instance.container()),
-                    events);
-        } else {
-            problem = end.problem().toBuilder();
-        }
-        if (same != null) {
-            end.facts().containers().forEach(each -> addStatus(problem, same, each));
+        Problem.Builder problem =
+                instance == null ? ofWholePod(end, events) : ofInstance(end, instance, samePod, events);
+        if (samePod != null) {
+            end.facts().containers().forEach(each -> addStatus(problem, samePod, each));
             if (instance != null
                     && instance.killer() == null
-                    && EXITS.contains(end.facts().cause())) {
-                addExitCode(problem, same, instance);
-                addSharedMemory(problem, same, instance);
+                    && MAY_BE_SIGTERM.contains(end.facts().cause())) {
+                addExitCode(problem, samePod, instance);
+                addSharedMemory(problem, samePod, instance);
             }
         }
         if (isOfEarlierPod(end)) {
@@ -134,7 +120,30 @@ final class TerminationProofs {
         return pod != null && !uid.isEmpty() && !pod.parsed().uid().equals(uid);
     }
 
-    private Problem.Builder ofPod(ObservedTermination end, Events events) {
+    private Problem.Builder ofInstance(
+            ObservedTermination end, TerminatedContainer instance, @Nullable ApiPod samePod, Events events) {
+        Optional<Problem.Builder> boot = TerminatedContainer.NODE_RESTART.equals(instance.stoppedFor())
+                ? Optional.empty()
+                : ExitHints.nodeRestart(instance, end.facts().time(), node, events, now);
+        if (instance.killer() != null && instance.killer().isProven()) {
+            return end.problem().toBuilder();
+        }
+        if (boot.isPresent()) {
+            return withCause(end, instance, boot.get())
+                    .severity(Math.min(end.problem().severity(), MAX_BOOT_SEVERITY));
+        }
+        if (instance.stoppedFor() != null) {
+            return ofStopped(end, instance, events);
+        }
+        if (MAY_BE_SIGTERM.contains(end.facts().cause()) && instance.gracePeriodSeconds() == null) {
+            JsonNode spec = samePod == null ? MissingNode.getInstance() : samePod.specOf(instance.container());
+            return ofExit(end, instance, spec, events);
+        }
+        return end.problem().toBuilder();
+    }
+
+    /** Adds the details of a preemption, an eviction or an exceeded deadline. */
+    private Problem.Builder ofWholePod(ObservedTermination end, Events events) {
         Problem.Builder problem = end.problem().toBuilder();
         Lifecycle.Disruption disruption = end.facts().disruption();
         if (end.facts().cause() == TerminationCause.PREEMPTED) {
@@ -167,6 +176,7 @@ final class TerminationProofs {
         return problem;
     }
 
+    /** Quotes the Event for an instance that is known to be stopped for its postStart hook or its sandbox. */
     private Problem.Builder ofStopped(ObservedTermination end, TerminatedContainer instance, Events events) {
         Problem.Builder problem = end.problem().toBuilder();
         if (TerminatedContainer.POST_START_HOOK.equals(instance.stoppedFor())) {
@@ -179,83 +189,94 @@ final class TerminationProofs {
         return problem.evidence(events.withReason("SandboxChanged").quote(now));
     }
 
-    private Problem.Builder ofExit(ObservedTermination end, TerminatedContainer instance, JsonNode spec, Events events) {
+    /** Searches Events for why the kubelet stopped the instance: a probe, a hook, a changed spec or the sandbox. */
+    private Problem.Builder ofExit(
+            ObservedTermination end, TerminatedContainer instance, JsonNode spec, Events events) {
         Problem problem = end.problem();
         Instant endedAt = end.facts().time();
         Instant startedAt = instance.startedAt();
         if (startedAt == null || (instance.exit() != null && instance.exit().isStartError())) {
             return problem.toBuilder();
         }
-        Events own = events.ofContainer(instance.container());
         ProbeKill probe = new ProbeKill(instance.container(), spec, events, startedAt, endedAt);
         ProbeFix.Seen seen = activity.seen(instance.containerId(), problem.before(), pod);
         Event kill = probe.proof().orElse(null);
         if (kill != null) {
-            return replace(end, instance, probe.problem(kill, "killed", seen, now))
+            return withCause(end, instance, probe.problem(kill, "killed", seen, now))
                     .count(kill.last().isAfter(endedAt) ? problem.count() : Math.max(problem.count(), kill.count()));
         }
-        Events hooks = own.withReason("FailedPostStartHook")
+        Events hooks = events.ofContainer(instance.container())
+                .withReason("FailedPostStartHook")
                 .where(event -> event.occurred(startedAt, endedAt)
-                        || (events.mayBeRateLimited() && wasBrief(spec, startedAt, endedAt)));
+                        || (events.mayBeRateLimited() && mayHaveFailedHook(spec, startedAt, endedAt)));
         if (!hooks.isEmpty()) {
-            return replace(
-                    end,
-                    instance,
-                    HOOK_FAILED
-                            .problem(0, HOOK_TITLE)
-                            .evidence(hooks.quote(now))
-                            .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it."));
+            Problem.Builder failedHook = HOOK_FAILED
+                    .problem(0, HOOK_TITLE)
+                    .evidence(hooks.quote(now))
+                    .fix("Fix the hook. Kubernetes keeps its output out of Events; the kubelet's log has it.");
+            return withCause(end, instance, failedHook);
         }
         boolean isLost = instance.exit() == null || instance.exit().isLost();
         Instant noticedBy = endedAt.plus(isLost ? LATE_NOTICE : Duration.ofSeconds(1));
         Events during = events.where(event -> event.occurred(startedAt.plusSeconds(1), noticedBy));
         Events planned = during.ofContainer(instance.container())
                 .withReason("Killing")
-                .where(event -> PLANNED.matcher(event.message()).find());
+                .where(event -> PLANNED_RESTART.matcher(event.message()).find());
         if (!planned.isEmpty()) {
             return Problem.titled("restarted because its spec changed")
                     .id(Restarted.ID)
                     .container(problem.container(), problem.containerId())
                     .evidence(planned.quote(now));
         }
-        if (instance.killer() != null) {
+        if (instance.killer() != null) { // the agent suspects something on the node, such as systemd-oomd
             return problem.toBuilder()
                     .evidence(during.withReason("SandboxChanged").quote(now));
         }
         Events sandbox = during.withReason("SandboxChanged");
-        // Without the second Event, the container may have ended by itself just before its sandbox.
+        // Without a Killing Event, the container may have exited by itself just before its sandbox.
         if (!sandbox.isEmpty()
                 && !during.ofContainer(instance.container())
                         .withReason("Killing")
                         .isEmpty()) {
-            return replace(end, instance, Stopped.sandboxLost().id(Stopped.ID)).evidence(sandbox.quote(now));
+            return withCause(end, instance, Stopped.sandboxLost().id(Stopped.ID))
+                    .evidence(sandbox.quote(now));
         }
-        Event otherKill = probe.killOfOtherInstance().orElse(null);
-        if (otherKill != null) {
-            return replace(end, instance, probe.problem(otherKill, "probably killed", seen, now))
-                    .suspicion(
-                            "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
-        }
-        Event failures = probe.failuresWithoutKill(now).orElse(null);
-        if (failures != null) {
-            return replace(end, instance, probe.problem(failures, "probably killed", seen, now))
-                    .suspicion(
-                            "The probe has failed often enough for a kill. The Event of the kill may have expired, or the kubelet has dropped it.");
+        Problem.Builder likely = likelyProbeKill(end, instance, probe, seen);
+        if (likely != null) {
+            return likely;
         }
         return (isTooEarly(end, instance) ? provisional(end) : unproven(end, instance, probe))
                 .evidence(sandbox.quote(now));
     }
 
-    /** A container whose hook fails at once ends within its grace period. */
-    private boolean wasBrief(JsonNode spec, Instant startedAt, Instant endedAt) {
-        long grace = pod == null
+    /** Returns a suspected kill for a probe whose own Event is missing; null if no other Event suggests one. */
+    private Problem.@Nullable Builder likelyProbeKill(
+            ObservedTermination end, TerminatedContainer instance, ProbeKill probe, ProbeFix.Seen seen) {
+        Event otherKill = probe.killOfOtherInstance().orElse(null);
+        if (otherKill != null) {
+            return withCause(end, instance, probe.problem(otherKill, "probably killed", seen, now))
+                    .suspicion(
+                            "The kubelet has killed it for this probe at other times. No Event shows the time of this end, because Kubernetes merges repeated Events.");
+        }
+        Event failures = probe.failuresWithoutKill(now).orElse(null);
+        if (failures != null) {
+            return withCause(end, instance, probe.problem(failures, "probably killed", seen, now))
+                    .suspicion(
+                            "The probe has failed often enough for a kill. The Event of the kill may have expired, or the kubelet has dropped it.");
+        }
+        return null;
+    }
+
+    /** Returns true for a postStart hook and a short run. A hook that fails at once leaves only the grace period. */
+    private boolean mayHaveFailedHook(JsonNode spec, Instant startedAt, Instant endedAt) {
+        long graceSeconds = pod == null
                 ? 0
                 : pod.spec().path("terminationGracePeriodSeconds").asInt(Lifecycle.DEFAULT_GRACE_SECONDS);
         return spec.path("lifecycle").has("postStart")
-                && Duration.between(startedAt, endedAt).toSeconds() <= grace + 5;
+                && Duration.between(startedAt, endedAt).toSeconds() <= graceSeconds + 5;
     }
 
-    /** True if the kubelet may have stopped this instance, and neither an agent nor an Event has had the time to say why. */
+    /** Returns true if the kubelet may have stopped the instance, and no agent or Event can have said why yet. */
     private boolean isTooEarly(ObservedTermination end, TerminatedContainer instance) {
         ContainerExit exit = instance.exit();
         return !end.isRecorded()
@@ -273,6 +294,7 @@ final class TerminationProofs {
                 .evidence("The kubelet may have stopped it. Ask again in a few seconds.");
     }
 
+    /** Drops the agent's suspicion of a probe if Events refute it. If they cannot, lists that as not checked. */
     private Problem.Builder unproven(ObservedTermination end, TerminatedContainer instance, ProbeKill probe) {
         String id = end.problem().id();
         boolean isSuspected = id.equals(ProbeKill.ID)
@@ -288,8 +310,9 @@ final class TerminationProofs {
         return end.problem().toBuilder();
     }
 
-    /** Keeps the facts of the end for a problem with another cause. */
-    private static Problem.Builder replace(ObservedTermination end, TerminatedContainer instance, Problem.Builder cause) {
+    /** Completes the problem of a newly found cause with the termination's container, time, count and severity. */
+    private static Problem.Builder withCause(
+            ObservedTermination end, TerminatedContainer instance, Problem.Builder cause) {
         Problem old = end.problem();
         ContainerExit exit = instance.exit();
         Instant startedAt = Objects.requireNonNull(instance.startedAt());
@@ -303,7 +326,7 @@ final class TerminationProofs {
                 .before(old.before());
     }
 
-    /** The runtimes give /dev/shm 64 MiB, whatever the memory limit is. Programs report it like a full disk. */
+    /** Suspects a full /dev/shm, which programs report like a full disk. Runtimes give it 64 MiB at any limit. */
     private static void addSharedMemory(Problem.Builder problem, ApiPod pod, TerminatedContainer instance) {
         String message = text(pod.terminated(instance.containerId()), "message");
         boolean isMounted = objects(pod.specOf(instance.container()), "volumeMounts")
@@ -325,11 +348,14 @@ final class TerminationProofs {
                     problem,
                     exit.code(),
                     ExitHints.runtime(pod.specOf(instance.container())),
-                    instance.memory() == null ? null : false);
+                    /* mayHaveFilledHeap= */ instance.memory() == null ? null : false);
         }
     }
 
-    /** The runtime quotes the program that it cannot find. That is the whole command line, with any secrets, if the spec has it in one string. */
+    /**
+     * Quotes the runtime's error, unless the spec has the whole command line in one string. The error would then repeat
+     * that line, with any secrets, as the program that was not found.
+     */
     private static void addStartError(Problem.Builder problem, String message, JsonNode spec) {
         String program = spec.at(spec.has("command") ? "/command/0" : "/args/0")
                 .asString("")
@@ -347,6 +373,7 @@ final class TerminationProofs {
         }
     }
 
+    /** Adds the termination message from the pod's status, and why the container waits for its restart. */
     private static void addStatus(Problem.Builder problem, ApiPod pod, TerminatedContainer instance) {
         JsonNode terminated = pod.terminated(instance.containerId());
         ContainerExit exit = instance.exit();

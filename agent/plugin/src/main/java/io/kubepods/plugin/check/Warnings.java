@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Passes on the warnings among a pod's Events that no problem accounts for. */
+/** Adds a note for each of a pod's warning Events that no problem accounts for, up to three. */
 final class Warnings implements Amendment {
     static final Kind WARNING = new Kind(
             "warning",
@@ -31,8 +31,8 @@ final class Warnings implements Amendment {
 
     private static final int MAX_NOTES = 3;
 
-    /** These keep a pod from starting, and are over once it runs. A running pod can get FailedMount too. */
-    private static final Set<String> OF_SETUP = Set.of(
+    /** Reasons that keep a pod from starting, and are over once it runs. A running pod can get FailedMount too. */
+    private static final Set<String> SETUP_REASONS = Set.of(
             "FailedMount",
             "FailedMapVolume",
             "FailedAttachVolume",
@@ -43,8 +43,8 @@ final class Warnings implements Amendment {
             "NetworkNotReady",
             "Failed");
 
-    /** The pod's status shows whether these still hold. */
-    private static final Set<String> IN_STATUS = Set.of(
+    /** Reasons that get no note, because the pod's status shows whether they still hold. */
+    private static final Set<String> REASONS_IN_STATUS = Set.of(
             "FailedScheduling",
             "BackOff",
             "InspectFailed",
@@ -55,8 +55,8 @@ final class Warnings implements Amendment {
             "ResizeInfeasible",
             "ResizeError");
 
-    /** Failures this soon after the start of a container are part of it. */
-    private static final Duration START = Duration.ofSeconds(30);
+    /** The time after a container's start in which a failed readiness probe is normal. */
+    private static final Duration START_TIME = Duration.ofSeconds(30);
 
     @Override
     public List<Kind> kinds() {
@@ -69,7 +69,7 @@ final class Warnings implements Amendment {
     }
 
     static boolean blocksSetup(Event event) {
-        return OF_SETUP.contains(event.reason());
+        return SETUP_REASONS.contains(event.reason());
     }
 
     private static List<Problem> notes(ApiPod pod, List<Problem> known) {
@@ -77,7 +77,7 @@ final class Warnings implements Amendment {
         for (Event event : pod.events().all()) {
             boolean isQuoted =
                     known.stream().anyMatch(problem -> problem.quoted().contains(event.id()));
-            if (event.isWarning() && !isQuoted && isNews(pod, event, known)) {
+            if (event.isWarning() && !isQuoted && deservesNote(pod, event, known)) {
                 notes.putIfAbsent(
                         List.of(event.container(), event.reason()),
                         WARNING.note("a warning of Kubernetes: " + event.reason())
@@ -89,7 +89,7 @@ final class Warnings implements Amendment {
         return notes.values().stream().limit(MAX_NOTES).toList();
     }
 
-    /** Returns the verdicts that only an agent's Events still have, because the agent or its record is gone. */
+    /** Returns notes for the problems that only an agent's Events still have, as the agent or its record is gone. */
     static List<Problem> forgottenVerdicts(Events events, @Nullable PodReport report, List<Problem> ooms, Instant now) {
         Map<String, Problem> notes = new LinkedHashMap<>();
         for (Event event : events.where(Event::isOfAgent).all()) {
@@ -107,7 +107,10 @@ final class Warnings implements Amendment {
         return notes.values().stream().limit(MAX_NOTES).toList();
     }
 
-    /** A newer record counts too. An agent that has lost its state knows the ends only from the status. */
+    /**
+     * Returns true if the agent has a record from the Event's time or later. A container's record must be one that the
+     * agent watched, because an agent that has lost its state knows terminations only from the status.
+     */
     private static boolean hasRecord(PodReport report, Event event) {
         return report.ooms().stream().anyMatch(oom -> !oom.time().isBefore(event.first()))
                 || report.terminations().stream()
@@ -116,8 +119,8 @@ final class Warnings implements Amendment {
                                 || end.containers().stream().anyMatch(TerminatedContainer::watched));
     }
 
-    private static boolean isNews(ApiPod pod, Event event, List<Problem> known) {
-        if (IN_STATUS.contains(event.reason()) || event.reason().equals(text(pod.status(), "reason"))) {
+    private static boolean deservesNote(ApiPod pod, Event event, List<Problem> known) {
+        if (REASONS_IN_STATUS.contains(event.reason()) || event.reason().equals(text(pod.status(), "reason"))) {
             return false;
         }
         if (blocksSetup(event)) {
@@ -132,7 +135,7 @@ final class Warnings implements Amendment {
         return startedAt != null
                 && !pod.isDeleted()
                 && !event.message().startsWith("Startup")
-                && event.last().isAfter(isReadiness ? startedAt.plus(START) : startedAt)
+                && event.last().isAfter(isReadiness ? startedAt.plus(START_TIME) : startedAt)
                 && known.stream().noneMatch(each -> isReadiness && each.id().equals(NotReady.ID));
     }
 }

@@ -59,10 +59,10 @@ public final class WorkloadProblems {
             AutoscalerProblems.NOT_SCALING,
             WORKLOAD_IDLE);
 
-    private static final int FAILED = 80;
-    private static final int WAITS = 40;
+    private static final int FAILED_SEVERITY = 80;
+    private static final int WAITING_SEVERITY = 40;
     private static final Duration LONG_RECREATE = Duration.ofMinutes(1);
-    /** A controller retries at least this often. */
+    /** The longest time between two attempts of a controller to create a pod. */
     private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(17);
 
     private static final Pattern QUOTA = Pattern.compile("exceeded quota: ([\\w.-]+), requested: ([\\w./-]+)");
@@ -91,11 +91,11 @@ public final class WorkloadProblems {
     public static List<Problem> of(Controller workload, Events events, List<Controller> dependents, Instant now) {
         WorkloadProblems problems = new WorkloadProblems(workload, events, now);
         switch (workload.kind()) {
-            case "Job" -> problems.job();
-            case "CronJob" -> problems.cronJob(dependents);
-            case "DaemonSet" -> problems.daemonSet();
+            case "Job" -> problems.checkJob();
+            case "CronJob" -> problems.checkCronJob(dependents);
+            case "DaemonSet" -> problems.checkDaemonSet();
             default -> {
-                problems.replicated();
+                problems.checkReplicated();
                 dependents.forEach(each -> AutoscalerProblems.of(each, now).ifPresent(problems.found::add));
             }
         }
@@ -106,28 +106,28 @@ public final class WorkloadProblems {
                 .toList();
     }
 
-    /** For a Deployment, ReplicaSet or StatefulSet. */
-    private void replicated() {
+    /** Checks a Deployment, ReplicaSet or StatefulSet. */
+    private void checkReplicated() {
         int wanted = spec.path("replicas").asInt(1);
         JsonNode failure = condition("ReplicaFailure", "True");
         JsonNode stalled = condition("Progressing", "False");
-        String ready = status.path("readyReplicas").asInt(0) + " of " + count(wanted, "pod") + " ready.";
+        String readyText = status.path("readyReplicas").asInt(0) + " of " + count(wanted, "pod") + " ready.";
         if (text(failure, "reason").equals("FailedCreate")) {
-            cannotCreate(text(failure, "message"), Api.says(text(failure, "message")), "It has " + ready);
+            addCannotCreate(text(failure, "message"), Api.says(text(failure, "message")), "It has " + readyText);
         } else if (workload.kind().equals("StatefulSet")
                 && status.path("replicas").asInt(0) < wanted) {
-            failedCreate("It has " + ready);
+            addRecentRefusal("It has " + readyText);
         } else if (!stalled.isMissingNode()) {
             add(WORKLOAD_FAILED
-                    .problem(FAILED, workload + " is stuck in its rollout")
+                    .problem(FAILED_SEVERITY, workload + " is stuck in its rollout")
                     .evidence(Api.quote(text(stalled, "reason"), text(stalled, "message")))
-                    .evidence("It has " + ready + " Pods with the new template: "
+                    .evidence("It has " + readyText + " Pods with the new template: "
                             + status.path("updatedReplicas").asInt(0) + ".")
                     .fix("Fix the problems of its new pods, or go back to a revision that worked."));
         } else if (wanted > 0 && waitsForOldPods()) {
             add(WORKLOAD_FAILED
-                    .problem(WAITS, workload + " starts no new pod while an old one is left")
-                    .evidence("Its strategy is Recreate. It has " + ready)
+                    .problem(WAITING_SEVERITY, workload + " starts no new pod while an old one is left")
+                    .evidence("Its strategy is Recreate. It has " + readyText)
                     .fix("Let the old pods end sooner: see their preStop hooks, grace period and node."));
         }
         if (text(stalled, "reason").equals("ProgressDeadlineExceeded")) {
@@ -136,13 +136,16 @@ public final class WorkloadProblems {
                     .build());
         }
         if (wanted == 0) {
-            idle("is scaled to 0");
+            addIdleNote("is scaled to 0");
         } else if (spec.path("paused").asBoolean(false)) {
-            idle("is paused, so changes of its template are not rolled out");
+            addIdleNote("is paused, so changes of its template are not rolled out");
         }
     }
 
-    /** The status does not count terminating pods, and the new ReplicaSet is created only after they are gone. */
+    /**
+     * Returns true if the strategy Recreate has waited a minute for old pods to terminate. The status does not count
+     * terminating pods, and the new ReplicaSet is created only after they are gone.
+     */
     private boolean waitsForOldPods() {
         return text(spec.path("strategy"), "type").equals("Recreate")
                 && !spec.path("paused").asBoolean(false)
@@ -154,18 +157,18 @@ public final class WorkloadProblems {
                         .isPresent();
     }
 
-    private void daemonSet() {
+    private void checkDaemonSet() {
         int wanted = status.path("desiredNumberScheduled").asInt(0);
         int existing = status.path("currentNumberScheduled").asInt(0);
         // The controller may not get to write the status while it cannot create pods.
         if (existing < wanted || !status.has("observedGeneration")) {
-            failedCreate(wanted == 0 ? "" : "It has pods on " + existing + " of " + count(wanted, "node") + ".");
+            addRecentRefusal(wanted == 0 ? "" : "It has pods on " + existing + " of " + count(wanted, "node") + ".");
         } else if (wanted == 0) {
-            idle("matches no node: see its nodeSelector, affinity and tolerations");
+            addIdleNote("matches no node: see its nodeSelector, affinity and tolerations");
         }
     }
 
-    private void job() {
+    private void checkJob() {
         // FailureTarget comes first, and Failed when all pods have ended.
         JsonNode failed = condition("Failed", "True").isMissingNode()
                 ? condition("FailureTarget", "True")
@@ -175,13 +178,13 @@ public final class WorkloadProblems {
         } else if (!condition("Complete", "True").isMissingNode()) {
             add(Completed.COMPLETED.note(workload + " completed " + ago(Api.time(status, "completionTime", now), now)));
         } else if (spec.path("suspend").asBoolean(false)) {
-            idle("is suspended");
+            addIdleNote("is suspended");
         } else {
             int parallelism = spec.path("parallelism").asInt(1);
             int left = spec.path("completions").asInt(parallelism)
                     - status.path("succeeded").asInt(0);
             if (status.path("active").asInt(0) < Math.min(parallelism, left)) {
-                failedCreate("");
+                addRecentRefusal("");
             }
         }
     }
@@ -191,7 +194,7 @@ public final class WorkloadProblems {
         if (text(failed, "reason").equals("DeadlineExceeded")) {
             return DEADLINE_EXCEEDED
                     .problem(
-                            FAILED,
+                            FAILED_SEVERITY,
                             workload + " was stopped at its deadline of " + text(spec, "activeDeadlineSeconds") + " s")
                     .evidence(says)
                     .evidence(lastRefusal()
@@ -200,7 +203,7 @@ public final class WorkloadProblems {
                     .fix("Raise its activeDeadlineSeconds, or find out why it took longer.");
         }
         return WORKLOAD_FAILED
-                .problem(FAILED, workload + " failed with " + text(failed, "reason"))
+                .problem(FAILED_SEVERITY, workload + " failed with " + text(failed, "reason"))
                 .evidence(says)
                 .evidence("Failed pods: " + status.path("failed").asInt(0) + ".")
                 .evidence(exceededLimit(text(failed, "reason")))
@@ -218,16 +221,16 @@ public final class WorkloadProblems {
         };
     }
 
-    private void cronJob(List<Controller> jobs) {
+    private void checkCronJob(List<Controller> jobs) {
         if (spec.path("suspend").asBoolean(false)) {
-            idle("is suspended");
+            addIdleNote("is suspended");
             return;
         }
         Instant lastRun = Api.time(status, "lastScheduleTime");
-        Events since = lastRun == null ? events : events.since(lastRun.plusSeconds(1));
+        Events sinceLastRun = lastRun == null ? events : events.since(lastRun.plusSeconds(1));
         Instant created =
-                since.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
-        Events obstacles = since.withReason(
+                sinceLastRun.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
+        Events obstacles = sinceLastRun.withReason(
                         "FailedCreate", "MissSchedule", "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone")
                 .where(event -> event.last().isAfter(created));
         Optional<Problem> hanging = HangingJob.of(workload, jobs, now);
@@ -235,36 +238,36 @@ public final class WorkloadProblems {
             found.add(hanging.get());
         } else if (!obstacles.isEmpty()) {
             add(WORKLOAD_FAILED
-                    .problem(FAILED, workload + " has not started its Job")
+                    .problem(FAILED_SEVERITY, workload + " has not started its Job")
                     .evidence(obstacles.quote(now))
                     .fix("Fix the error in this message."));
         } else if (status.path("active").isEmpty()) {
-            idle("runs no Job now; its schedule is " + text(spec, "schedule"));
-        } else if (!since.withReason("JobAlreadyActive").isEmpty()) {
+            addIdleNote("runs no Job now; its schedule is " + text(spec, "schedule"));
+        } else if (!sinceLastRun.withReason("JobAlreadyActive").isEmpty()) {
             add(Warnings.WARNING
                     .note(workload + " skips runs")
-                    .evidence(since.withReason("JobAlreadyActive").quote(now)));
+                    .evidence(sinceLastRun.withReason("JobAlreadyActive").quote(now)));
         }
     }
 
-    /** These controllers have no condition for it. */
-    private void failedCreate(String state) {
+    /** Adds a problem for a recent Event FailedCreate. StatefulSets, DaemonSets and Jobs have no such condition. */
+    private void addRecentRefusal(String state) {
         lastRefusal()
                 .filter(event -> event.last().plus(LONGEST_BACKOFF).isAfter(now))
                 .ifPresent(
-                        event -> cannotCreate(event.message(), event.quote(now).sentence(), state));
+                        event -> addCannotCreate(event.message(), event.quote(now).sentence(), state));
     }
 
-    /** A controller can create one pod and fail at the next in the same second. */
+    /** Returns the newest FailedCreate, unless a pod was created in a later second. Both can happen in one second. */
     private Optional<Event> lastRefusal() {
         Instant created =
                 events.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
         return events.withReason("FailedCreate").since(created).newest();
     }
 
-    private void cannotCreate(String refusal, String quote, String state) {
+    private void addCannotCreate(String refusal, String quote, String state) {
         Problem.Builder problem = PODS_NOT_CREATED
-                .problem(FAILED, workload + " cannot create pods")
+                .problem(FAILED_SEVERITY, workload + " cannot create pods")
                 .evidence(quote)
                 .evidence(state);
         Matcher quota = QUOTA.matcher(refusal);
@@ -282,7 +285,7 @@ public final class WorkloadProblems {
         add(problem.then("The controller keeps trying."));
     }
 
-    private void idle(String why) {
+    private void addIdleNote(String why) {
         add(WORKLOAD_IDLE.note(workload + " " + why));
     }
 
