@@ -12,18 +12,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of the log of one instance of a container.
+ * The last lines of the log of one instance, which is one run of a container.
  *
- * @param containerId without the runtime's prefix
- * @param endedAt null if it still runs
+ * @param containerId the instance's id, without the runtime's prefix
+ * @param endedAt when the instance terminated; null if it still runs
  * @param failure why the log could not be read; "" if it was read
  */
 public record ContainerLog(
         String container, String containerId, @Nullable Instant endedAt, List<LogLine> lines, String failure) {
-    /** An error this close to the exit has caused it. */
+    /** An error at most this long before the exit, or before the last line, counts as the cause. */
     private static final Duration ERROR_TO_EXIT = Duration.ofSeconds(10);
 
-    /** A risk that cannot be judged yet, such as a long init container, also gets the log. */
+    /** Returns true if this log may explain the problem, or an unclear risk such as a long init container. */
     public boolean concerns(Problem problem) {
         if (endedAt != null) {
             return containerId.equals(problem.containerId())
@@ -34,6 +34,7 @@ public record ContainerLog(
                 && (problem.has(Trait.IN_CURRENT_LOG) || problem.isUnclearRisk());
     }
 
+    /** Returns the problem with an excerpt of this log, and with the cause and fix that the excerpt shows. */
     public Problem addTo(Problem problem) {
         if (lines.isEmpty()) {
             return problem.id().equals(Failed.ID) ? withEmptyLog(problem) : problem;
@@ -62,11 +63,11 @@ public record ContainerLog(
 
     private static void explainExit(Problem problem, Excerpt excerpt, Instant endedAt, Problem.Builder result) {
         Exhaustion cause = excerpt.exhaustion(endedAt.minus(ERROR_TO_EXIT)).orElse(null);
-        boolean isGuess = ExitCodes.suspectsHeap(problem);
+        boolean isGuessFromExitCode = ExitCodes.suspectsHeap(problem);
         if (cause != null) {
             // The agent's fix is better, if it has seen which limit was hit.
             boolean isMeasured = problem.hasSuspicion()
-                    && !isGuess
+                    && !isGuessFromExitCode
                     && !(problem.before().isEmpty() && problem.edits().isEmpty());
             result.moreExactTitle(cause.title).cause(cause.cause());
             if (isMeasured) {
@@ -74,7 +75,7 @@ public record ContainerLog(
             } else {
                 result.suspicion(null).fix(cause.fix);
             }
-        } else if (!problem.hasSuspicion() || (isGuess && !excerpt.mentionsExhaustion())) {
+        } else if (!problem.hasSuspicion() || (isGuessFromExitCode && !excerpt.mentionsExhaustion())) {
             result.suspicion(null)
                     .cause(excerpt.hashOfError()
                             .map(hash -> new Cause(Cause.Kind.LOGGED_ERROR, hash))

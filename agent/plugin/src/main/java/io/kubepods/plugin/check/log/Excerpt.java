@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The few lines at the end of a log that most likely hold the cause. They are chosen by their form and level, not by their meaning. */
+/** The few last lines of a log that most likely hold the cause. They are chosen by form and level, not by meaning. */
 public final class Excerpt {
     private static final int MAX_LINES = 8;
-    private static final int MAX_LENGTH = 300;
+    private static final int MAX_LINE_CHARS = 300;
     private static final int MAX_ERRORS = 3;
     private static final int LAST_LINES = 2;
 
-    /** A message can go on for some lines. */
+    /** The number of lines that are shown after the worst error, because its message can go on. */
     private static final int LINES_AFTER = 3;
 
     /** Lines more than this long before the last one are ignored, because the program has survived their errors. */
@@ -31,13 +31,12 @@ public final class Excerpt {
             "(?i:\\b(panic(ked)?|fatal|emerg|crit(ical)?|alert|uncaught|unhandled)\\b)|^F\\d{4} |^Caused by|^Exception in thread|^[\\w.$]*(Error|Exception)(:|$| \\[)");
     private static final Pattern ERROR = Pattern.compile(
             "(?i:\\b(err|error|severe|failed|cannot|unable|denied|invalid|not found|refused|no such|unknown|missing)\\b)|^E\\d{4} |\\w(Error|Exception)\\b");
-    private static final Pattern HARMLESS = Pattern.compile(
+    private static final Pattern BELOW_ERROR_LEVEL = Pattern.compile(
             "^.{0,50}?(\\b(TRACE|DEBUG|INFO|WARN|WARNING)\\b|(level=|\\[)(debug|info|notice|warn))|^[IW]\\d{4} ");
 
-    /** A JVM prints these variables at each start, and they often have passwords. */
-    private static final Pattern VARIABLE = Pattern.compile("(NOTE: )?Picked up \\w*JAVA_\\w*OPTIONS: ");
+    /** Matches the line in which a JVM prints its variables at each start. They often have passwords. */
+    private static final Pattern JVM_OPTIONS = Pattern.compile("(NOTE: )?Picked up \\w*JAVA_\\w*OPTIONS: ");
 
-    /** If the program has printed an error, npm only repeats that it has failed. Otherwise the first lines of npm have the cause. */
     private static final Pattern NPM = Pattern.compile("npm (error|ERR!)");
 
     private static final Pattern USAGE = Pattern.compile("Usage( of |:)");
@@ -55,17 +54,17 @@ public final class Excerpt {
     private final List<LogLine> log;
     private final boolean hasDroppedNpmLines;
 
-    /** Without frames and repeated lines, the newest first. */
+    /** The lines of the last minute, without stack frames and repetitions, the newest first. */
     private final List<Message> messages = new ArrayList<>();
 
     public Excerpt(List<LogLine> all) {
-        List<LogLine> own = all.stream()
+        List<LogLine> relevant = all.stream()
                 .filter(line -> line.text().codePoints().anyMatch(Character::isLetterOrDigit))
-                .filter(line -> !VARIABLE.matcher(line.text()).lookingAt()
+                .filter(line -> !JVM_OPTIONS.matcher(line.text()).lookingAt()
                         && !line.text().startsWith("npm notice"))
                 .toList();
-        log = withoutRepetitionByNpm(own);
-        hasDroppedNpmLines = log.size() < own.size();
+        log = withoutRepetitionByNpm(relevant);
+        hasDroppedNpmLines = log.size() < relevant.size();
         Set<String> seen = new HashSet<>();
         for (int i = log.size() - 1; i >= 0; i--) {
             LogLine line = log.get(i);
@@ -78,6 +77,7 @@ public final class Excerpt {
         }
     }
 
+    /** Drops npm's error lines. If the program has printed no error, keeps the first ones, which have the cause. */
     private static List<LogLine> withoutRepetitionByNpm(List<LogLine> all) {
         Predicate<LogLine> isOfNpm = line -> NPM.matcher(line.text()).lookingAt();
         if (all.stream().noneMatch(isOfNpm)) {
@@ -93,14 +93,14 @@ public final class Excerpt {
         return firstError().isPresent();
     }
 
-    /** The later errors of a crash are often only consequences. */
+    /** Returns the oldest error or fatal line. The later errors of a crash are often only consequences. */
     private Optional<Message> firstError() {
         return messages.stream().filter(each -> each.level != Level.PLAIN).min(Comparator.comparingInt(Message::index));
     }
 
     private Level level(int index) {
         String text = log.get(index).text();
-        if (HARMLESS.matcher(text).find()) {
+        if (BELOW_ERROR_LEVEL.matcher(text).find()) {
             return Level.PLAIN;
         }
         boolean precedesUsage = index + 1 < log.size()
@@ -113,17 +113,17 @@ public final class Excerpt {
         return ERROR.matcher(text).find() || Exhaustion.in(text).isPresent() ? Level.ERROR : Level.PLAIN;
     }
 
-    /** Among lines of the level INFO, one without a level is likely from stderr. */
+    /** Returns the lines without a level such as INFO or WARN. Among such levels, they are likely from stderr. */
     private Stream<Message> withoutLevel() {
         return messages.stream()
-                .filter(each -> !HARMLESS.matcher(each.line.text()).find());
+                .filter(each -> !BELOW_ERROR_LEVEL.matcher(each.line.text()).find());
     }
 
     private Stream<Message> withLevel(Level level) {
         return messages.stream().filter(each -> each.level == level);
     }
 
-    /** Returns them in the order of the log, without secrets, and with a mark where lines are left out. */
+    /** Returns the chosen lines in the log's order, without secrets, and with a mark where lines are left out. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         int next = 0;
@@ -135,7 +135,7 @@ public final class Excerpt {
                     Secrets.hide(
                             log.get(index).text(),
                             index == 0 ? "" : log.get(index - 1).text()),
-                    MAX_LENGTH));
+                    MAX_LINE_CHARS));
             next = index + 1;
         }
         if (next < log.size() || hasDroppedNpmLines) {
@@ -144,6 +144,7 @@ public final class Excerpt {
         return lines;
     }
 
+    /** Returns the indexes of the lines worth showing, the most important first. An index may occur twice. */
     private Stream<Integer> byImportance() {
         List<Message> fatal = withLevel(Level.FATAL).limit(MAX_ERRORS).toList();
         List<Message> errors =
@@ -172,7 +173,7 @@ public final class Excerpt {
                 .flatMap(each -> each);
     }
 
-    /** Returns the resource that a fatal error since this time is about. Without one, the last error decides. */
+    /** Returns the exhausted resource named by the fatal lines since this time, or without any by the last error. */
     Optional<Exhaustion> exhaustion(Instant since) {
         Predicate<Message> isRecent = each -> !each.line.time().isBefore(since);
         List<Message> fatal = withLevel(Level.FATAL).filter(isRecent).toList();
@@ -182,8 +183,8 @@ public final class Excerpt {
     }
 
     /**
-     * Returns a hash of the worst error, to compare replicas. It leaves out words with digits, such as times, addresses and the pod's name.
-     * It has only 12 bits, so it cannot confirm a guessed secret.
+     * Returns a hash of the worst error, to compare replicas. It leaves out words with digits, such as times, addresses
+     * and the pod's name. It has only 12 bits, so it cannot confirm a guessed secret.
      */
     Optional<String> hashOfError() {
         return Stream.concat(withLevel(Level.FATAL), withLevel(Level.ERROR))
@@ -201,11 +202,11 @@ public final class Excerpt {
 
     /** Returns the one line of an excerpt that most likely holds the cause. */
     public static String headline(List<String> lines) {
-        Excerpt again = new Excerpt(
+        Excerpt excerpt = new Excerpt(
                 lines.stream().map(line -> new LogLine(Instant.EPOCH, line)).toList());
-        return again.byImportance()
+        return excerpt.byImportance()
                 .findFirst()
-                .map(index -> again.log.get(index).text().strip())
+                .map(index -> excerpt.log.get(index).text().strip())
                 .orElse("");
     }
 }

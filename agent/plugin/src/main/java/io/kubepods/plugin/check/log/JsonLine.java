@@ -36,7 +36,7 @@ final class JsonLine {
             "I", "info", "W", "warn", "E", "error", "F", "fatal", "10", "trace", "20", "debug", "30", "info", "40",
             "warn", "50", "error", "60", "fatal");
 
-    private static final Pattern ROUTINE =
+    private static final Pattern IGNORED_KEYS =
             Pattern.compile("(?i)@.*|ts?|c|ctx|svc|.*time.*|caller|logger.*|thread.*|hostname");
     private static final int MAX_DETAILS = 5;
 
@@ -46,7 +46,7 @@ final class JsonLine {
 
     private JsonLine() {}
 
-    /** Returns any other line unchanged. */
+    /** Returns "LEVEL message: error key=value", and any stack trace below. A line of another form is unchanged. */
     static String toText(String line) {
         try {
             return line.startsWith("{")
@@ -58,18 +58,21 @@ final class JsonLine {
     }
 
     private static Optional<String> toText(JsonNode json) {
-        String message = first(json, MESSAGES);
+        String message = firstValue(json, MESSAGES);
         if (message.isEmpty()) {
             return Optional.empty();
         }
-        String level = first(json, LEVELS);
-        String error = first(json, ERRORS);
+        String level = firstValue(json, LEVELS);
+        String error = firstValue(json, ERRORS);
         String headline = SHORT_LEVELS.getOrDefault(level, level).toUpperCase(Locale.ROOT) + " " + message
                 + (message.contains(error) ? "" : ": " + error);
-        return Optional.of(headline.strip() + details(json, !error.isEmpty()) + "\n" + first(json, TRACES));
+        return Optional.of(headline.strip() + details(json, !error.isEmpty()) + "\n" + firstValue(json, TRACES));
     }
 
-    /** The cause is often in a field of its own, at any depth. A value with odd characters keeps its quotes, which show where a secret ends. */
+    /**
+     * Returns up to five more fields as " key=value", because the cause is often in a field of its own, at any depth. A
+     * value with odd characters keeps its quotes, which show where a secret ends.
+     */
     private static String details(JsonNode json, boolean hasError) {
         Predicate<Field> isAboutError = field -> ABOUT_ERROR.matcher(field.path).find();
         return strings(new Field("", "", json))
@@ -95,12 +98,12 @@ final class JsonLine {
                 ? Stream.of(parent)
                 : parent.value
                         .propertyStream()
-                        .filter(each -> !ROUTINE.matcher(each.getKey()).matches())
+                        .filter(each -> !IGNORED_KEYS.matcher(each.getKey()).matches())
                         .flatMap(each ->
                                 strings(new Field(parent.path + "/" + each.getKey(), each.getKey(), each.getValue())));
     }
 
-    private static String first(JsonNode json, List<String> pointers) {
+    private static String firstValue(JsonNode json, List<String> pointers) {
         return pointers.stream()
                 .map(json::at)
                 .filter(value -> value.isString() || value.isNumber())

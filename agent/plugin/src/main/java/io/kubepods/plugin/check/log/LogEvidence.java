@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Adds a container's log to its problems, and the command for all of it. */
+/** Adds an excerpt of a container's log to its problems, and the kubectl command that shows the whole log. */
 public final class LogEvidence {
-
     private LogEvidence() {}
 
     public static void add(ApiPod pod, List<ContainerLog> logs, List<Problem> problems, Set<String> notChecked) {
@@ -33,17 +32,17 @@ public final class LogEvidence {
         });
     }
 
-    /** With this policy, the kubelet copies the end of the log into the termination message. */
+    /** Returns true if the container's policy makes the kubelet copy its log's end into the termination message. */
     public static boolean hasLogInStatus(ApiPod pod, String container) {
         return text(pod.specOf(container), "terminationMessagePolicy").equals("FallbackToLogsOnError");
     }
 
-    /** For a problem whose log was not fetched. The kubelet keeps that of the last instance that has ended. */
+    /** For a log that was not fetched, adds its copy in the status, if any, and the command to read the log. */
     public static Problem withoutLog(ApiPod pod, Problem problem) {
         String container = String.valueOf(problem.container());
         String id = String.valueOf(problem.containerId());
         JsonNode exit = pod.terminated(id);
-        if (exit.isMissingNode() || !problem.has(Trait.IN_LAST_LOG)) {
+        if (exit.isMissingNode() || !problem.has(Trait.IN_LAST_LOG)) { // the kubelet keeps only the last exit's log
             return problem;
         }
         Instant endedAt = Api.time(exit, "finishedAt", pod.now());

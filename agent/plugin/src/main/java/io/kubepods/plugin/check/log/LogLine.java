@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param time when the container runtime read it
  */
 public record LogLine(Instant time, String text) {
-    /** Bounds the work of the regular expressions. */
+    /** The length in characters above which a line is cut. It bounds the work of the regular expressions. */
     private static final int MAX_LENGTH = 2_000;
 
     /** Control sequences such as colours, and commands such as a window's title (ECMA-48). */
@@ -33,7 +33,7 @@ public record LogLine(Instant time, String text) {
         return lines;
     }
 
-    /** A line of JSON can become several, because it may have a stack trace. */
+    /** Returns the lines of this text. One line of JSON can become several, because it may have a stack trace. */
     public static List<LogLine> of(Instant time, String text) {
         return text.lines()
                 .map(JsonLine::toText)
@@ -47,7 +47,7 @@ public record LogLine(Instant time, String text) {
                 .toList();
     }
 
-    /** The cut may remove the name of a secret, so the rest of that word goes too. */
+    /** Cuts the middle of a long line. The word at the cut goes too, because it may have lost a secret's name. */
     private static String bounded(String line) {
         int half = MAX_LENGTH / 2;
         return line.length() <= MAX_LENGTH

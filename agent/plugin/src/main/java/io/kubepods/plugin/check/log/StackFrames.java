@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Knows the frames of stack traces by their form. */
+/** Recognizes the frames of stack traces in a log by their form. */
 final class StackFrames {
     private static final Pattern PYTHON = Pattern.compile("\\s+File \".*\", line \\d");
     private static final Pattern GO_FILE = Pattern.compile("\\s+\\S+\\.(go|s):\\d+( \\+0x| fp=|$)");
@@ -20,19 +20,19 @@ final class StackFrames {
 
     private StackFrames() {}
 
-    /** Go prints a function before its file, and Python a statement after it. */
+    /** Returns true for a line of a stack trace. Go prints a function before its file, Python a statement after. */
     static boolean isFrame(List<LogLine> lines, int index) {
         String text = lines.get(index).text();
-        return has(OTHER, lines, index)
-                || has(GO_FILE, lines, index)
-                || has(GO_FILE, lines, index + 1)
-                || has(PYTHON, lines, index)
-                || (has(PYTHON, lines, index - 1) && text.startsWith("    "));
+        return begins(OTHER, lines, index)
+                || begins(GO_FILE, lines, index)
+                || begins(GO_FILE, lines, index + 1)
+                || begins(PYTHON, lines, index)
+                || (begins(PYTHON, lines, index - 1) && text.startsWith("    "));
     }
 
-    /** Python prints its exception after the frames, and the class can have any name. */
+    /** Returns true for the line after Python's frames. That is the exception, whose class can have any name. */
     static boolean endsTraceback(List<LogLine> lines, int index) {
-        return has(PYTHON, lines, index - 1) || (has(PYTHON, lines, index - 2) && isFrame(lines, index - 1));
+        return begins(PYTHON, lines, index - 1) || (begins(PYTHON, lines, index - 2) && isFrame(lines, index - 1));
     }
 
     /** Returns the index of the innermost frame of the error in this line; -1 if it has none. */
@@ -41,13 +41,13 @@ final class StackFrames {
                 && lines.get(error + 1).text().stripLeading().startsWith("at ")) {
             return error + 1;
         }
-        IntStream python = IntStream.of(error - 1, error - 2).filter(i -> has(PYTHON, lines, i));
+        IntStream python = IntStream.of(error - 1, error - 2).filter(i -> begins(PYTHON, lines, i));
         IntStream go = IntStream.rangeClosed(error + 2, error + 4)
-                .filter(i -> has(GO_FILE, lines, i) && !lines.get(i).text().contains("runtime/"));
+                .filter(i -> begins(GO_FILE, lines, i) && !lines.get(i).text().contains("runtime/"));
         return IntStream.concat(python, go).findFirst().orElse(-1);
     }
 
-    private static boolean has(Pattern start, List<LogLine> lines, int index) {
+    private static boolean begins(Pattern start, List<LogLine> lines, int index) {
         return index >= 0
                 && index < lines.size()
                 && start.matcher(lines.get(index).text()).lookingAt();
