@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
  * One probe of a container, and the Events about its failures (the kubelet's prober.go).
  *
  * @param type liveness, startup or readiness
- * @param spec a missing node if the container has no such probe, or the pod no longer exists
+ * @param spec the probe's spec; a missing node if the container has no such probe, or the pod no longer exists
  */
 public record Probe(String type, JsonNode spec, Events failures, Events ofContainer) {
     /** How Go's HTTP client, a TCP dial, the container runtimes and gRPC report a timeout. */
@@ -20,13 +20,14 @@ public record Probe(String type, JsonNode spec, Events failures, Events ofContai
             Pattern.compile("context deadline exceeded|Client\\.Timeout|i/o timeout|command .*timed out|^timeout: ");
 
     /**
-     * gRPC's prober dials a closed port again until its time is over, and calls that a timeout. Only "health rpc did not complete" is a slow answer
-     * (pkg/probe/grpc/grpc.go, 1.34). The text of an exec probe is its command's.
+     * Matches a closed port. gRPC's prober dials one again until its time is over, and calls that a timeout. Only
+     * "health rpc did not complete" is a slow answer (pkg/probe/grpc/grpc.go, 1.34). An exec probe's text is its
+     * command's.
      */
     private static final Pattern CLOSED =
             Pattern.compile("(?i)connection refused|^timeout: failed to connect service|curl: \\(7\\)");
 
-    /** @param events of the container */
+    /** Returns the probe of this type, from the container's spec and the container's Events. */
     public static Probe of(String type, JsonNode container, Events events) {
         // A probe that "errored" does not count towards failureThreshold.
         String prefix = type + " probe failed:";
@@ -67,7 +68,10 @@ public record Probe(String type, JsonNode spec, Events failures, Events ofContai
         return failure.message().substring(failure.message().indexOf(':') + 1).strip();
     }
 
-    /** True if this probe has run while the other one failed, and has failed for much less time. Each restart makes any probe fail briefly. */
+    /**
+     * Returns true if this probe seems to pass while the other one fails. It must be a startup probe, or have run and
+     * have failed less than half as long. Each restart makes any probe fail briefly.
+     */
     boolean passesBeside(Probe failing) {
         if (!exists() || failing.times().isStartup()) {
             return false;
@@ -87,12 +91,12 @@ public record Probe(String type, JsonNode spec, Events failures, Events ofContai
         return !spec.isMissingNode();
     }
 
-    /** Has Kubernetes' defaults if the probe does not exist. */
+    /** Returns the probe's delay, period, timeout and threshold; Kubernetes' defaults if the probe does not exist. */
     public Lifecycle.Probe times() {
         return LifecycleReader.probe("", type, spec);
     }
 
-    /** Returns "" if they are unknown. */
+    /** Returns a sentence with the probe's times; "" if they are unknown. */
     public String settings() {
         if (!exists()) {
             return "";

@@ -20,16 +20,16 @@ import tools.jackson.databind.JsonNode;
 /**
  * Chooses the fix for a failing probe. The cause comes first: a higher timeout does not help a program that hangs or is held back.
  *
- * @param container its spec; a missing node if the pod no longer exists
- * @param failure null if no Event has the probe's output
+ * @param container the container's spec; a missing node if the pod no longer exists
+ * @param failure the Event of the failure; null if no Event has the probe's output
  */
 public record ProbeFix(
         Probe probe, JsonNode container, @Nullable Event failure, Seen seen) {
-    /** A startup probe costs nothing once it has succeeded, so it can be generous. */
-    private static final int LEAST_START_SECONDS = 300;
+    /** The shortest start that a fix allows. A startup probe costs nothing once it has succeeded. */
+    private static final int MIN_START_SECONDS = 300;
 
-    private static final int LEAST_TIMEOUT_SECONDS = 5;
-    private static final int STEP = 3;
+    private static final int MIN_TIMEOUT_SECONDS = 5;
+    private static final int RAISE_FACTOR = 3;
     private static final List<String> PROBES = List.of("startupProbe", "livenessProbe", "readinessProbe");
     private static final List<String> HANDLERS = List.of("httpGet", "tcpSocket", "grpc");
 
@@ -50,12 +50,10 @@ public record ProbeFix(
         }
     }
 
-    /** @param isAtStart true if a liveness probe has never succeeded */
+    /** Adds the fix of the first case that applies. {@code isAtStart} means that a liveness probe never succeeded. */
     public Problem.Builder addTo(Problem.Builder problem, boolean isAtStart) {
-        boolean timedOut = failure != null && Probe.timedOut(failure);
-        boolean wasRefused = failure != null && Probe.wasRefused(failure);
+        boolean wasRefused = wasRefused();
         boolean isStarting = probe.times().isStartup() || (isAtStart && wasRefused);
-        Optional<String> mismatch = Optional.ofNullable(failure).flatMap(Probe::mismatch);
         Optional<Problem> slow = slowness(isStarting);
         if (wasRefused && listensOnlyOnLoopback()) {
             return problem.evidence(seen.listeners())
@@ -69,7 +67,7 @@ public record ProbeFix(
         Probe passing = wasRefused && hasUndeclaredPort() ? passingProbe().orElse(null) : null;
         if (passing != null) {
             return changePort(
-                    problem.evidence(declaration())
+                    problem.evidence(undeclaredPortSentence())
                             .evidence("Its " + passing.type() + " probe uses " + port(passing.spec())
                                     + ", and Events show few or no failures of it."),
                     port(passing.spec()));
@@ -81,12 +79,24 @@ public record ProbeFix(
             return ofOtherPort(problem.evidence(seen.listeners()));
         }
         if (wasRefused && hasUndeclaredPort()) {
-            return problem.evidence(declaration())
+            return problem.evidence(undeclaredPortSentence())
                     .fix("Check the probe's port."
                             + (isStarting
-                                    ? " If it is right, and the program needs longer to start, " + moreTime()
+                                    ? " If it is right, and the program needs longer to start, " + startAdvice()
                                     : ""));
         }
+        return ofProbeOutput(problem, isStarting);
+    }
+
+    private boolean wasRefused() {
+        return failure != null && Probe.wasRefused(failure);
+    }
+
+    /** Adds the fix that follows from the probe's output, if neither an address nor slowness explains the failure. */
+    private Problem.Builder ofProbeOutput(Problem.Builder problem, boolean isStarting) {
+        boolean timedOut = failure != null && Probe.timedOut(failure);
+        boolean wasRefused = wasRefused();
+        Optional<String> mismatch = Optional.ofNullable(failure).flatMap(Probe::mismatch);
         if (mismatch.isPresent()) {
             return problem.fix(mismatch.get());
         }
@@ -95,11 +105,11 @@ public record ProbeFix(
         }
         if (isStarting) {
             return problem.fix(
-                    "If it needs longer to start, " + moreTime()
+                    "If it needs longer to start, " + startAdvice()
                             + (wasRefused
                                     ? " Otherwise check the probe's port, and that the program listens on 0.0.0.0."
                                     : ""),
-                    longerStart());
+                    longerStartEdits());
         }
         return problem.fix(
                 wasRefused
@@ -109,7 +119,7 @@ public record ProbeFix(
 
     /** Returns the problem that has made the container too slow for this failure. */
     public Optional<Problem> slowness(boolean isStarting) {
-        boolean wasRefused = failure != null && Probe.wasRefused(failure);
+        boolean wasRefused = wasRefused();
         // The command of an exec probe may have a timeout of its own, and then reports it in any words.
         boolean mayHaveGivenUp = probe.spec().has("exec") && !wasRefused;
         return ProbeFailed.slowness(seen.problems)
@@ -121,16 +131,16 @@ public record ProbeFix(
 
     private Problem.Builder ofSlowness(Problem.Builder problem, Problem cause, boolean isStarting) {
         problem.fix(cause.steps());
-        morePatience(isStarting).ifPresent(problem::then);
+        patienceAdvice(isStarting).ifPresent(problem::then);
         return problem.fixedBy(cause.fixedBy()).lacks(cause.resource()).chart(cause.chart());
     }
 
-    /** Returns the setting that lets a slow program pass. A timeout does not help while nothing listens. */
-    private Optional<String> morePatience(boolean isStarting) {
-        boolean wasRefused = failure != null && Probe.wasRefused(failure);
+    /** Returns advice on the setting that lets a slow program pass. A timeout does not help while nothing listens. */
+    private Optional<String> patienceAdvice(boolean isStarting) {
+        boolean wasRefused = wasRefused();
         boolean isLiveness = probe.type().equals("liveness");
         if (isStarting || (wasRefused && isLiveness && !container.has("startupProbe"))) {
-            return Optional.of("If it still starts too slowly, " + moreTime());
+            return Optional.of("If it still starts too slowly, " + startAdvice());
         }
         if (wasRefused) {
             return isLiveness ? Optional.of("A higher failureThreshold of the probe also helps.") : Optional.empty();
@@ -139,7 +149,7 @@ public record ProbeFix(
                 failure == null ? ProbeFailed.MORE_PATIENCE : "A higher timeoutSeconds of the probe also helps.");
     }
 
-    /** The command of an exec probe may be slow by itself. */
+    /** Adds the fix for a timeout. An idle program hangs, unless an exec probe's command may be slow by itself. */
     private Problem.Builder ofTimeout(Problem.Builder problem) {
         if (seen.isIdle && !probe.spec().has("exec")) {
             return problem.evidence("It used almost no CPU, so it hangs, or waits for something.")
@@ -150,24 +160,25 @@ public record ProbeFix(
         }
         long timeout = probe.times().timeoutSeconds();
         Edit edit = Edit.of(
-                probe.type() + "Probe.timeoutSeconds", timeout, Math.max(LEAST_TIMEOUT_SECONDS, STEP * timeout));
+                probe.type() + "Probe.timeoutSeconds", timeout, Math.max(MIN_TIMEOUT_SECONDS, RAISE_FACTOR * timeout));
         return problem.fix(
                 "Raise " + edit.words() + ". If it still times out, find out why the program answers late.", edit);
     }
 
-    private List<Edit> longerStart() {
-        int period = Math.max(1, probe.spec().path("periodSeconds").asInt(10));
+    /** Returns the edit that allows three times as long to start, and at least 300 s: 3 × 10 s becomes 30 × 10 s. */
+    private List<Edit> longerStartEdits() {
+        int periodSeconds = Math.max(1, probe.spec().path("periodSeconds").asInt(10));
         long seconds = Math.max(
-                LEAST_START_SECONDS,
-                STEP * probe.times().earliestFailure().plusSeconds(period).toSeconds());
+                MIN_START_SECONDS,
+                RAISE_FACTOR * probe.times().earliestFailure().plusSeconds(periodSeconds).toSeconds());
         Integer threshold = probe.times().isStartup() ? probe.times().failureThreshold() : null;
         return probe.exists()
-                ? List.of(Edit.of("startupProbe.failureThreshold", threshold, seconds / period))
+                ? List.of(Edit.of("startupProbe.failureThreshold", threshold, seconds / periodSeconds))
                 : List.of();
     }
 
-    private String moreTime() {
-        return longerStart().stream()
+    private String startAdvice() {
+        return longerStartEdits().stream()
                 .map(edit -> edit.from() == null
                         ? "copy the probe to a startupProbe with a failureThreshold of " + edit.to() + "."
                         : "raise " + edit.words() + ".")
@@ -175,12 +186,12 @@ public record ProbeFix(
                 .orElse("raise the startup probe's failureThreshold.");
     }
 
-    /** A busy program may still be starting, and have opened only a port for metrics or a debugger. */
+    /** Suggests an idle program's only port. A busy one may be starting, with only a metrics or debug port open. */
     private Problem.Builder ofOtherPort(Problem.Builder problem) {
         return otherPorts().size() == 1 && seen.isIdle
                 ? changePort(problem, otherPorts().getFirst())
                 : problem.fix(
-                        "Give the probe a port on which the program listens. If it is still starting, " + moreTime());
+                        "Give the probe a port on which the program listens. If it is still starting, " + startAdvice());
     }
 
     private Problem.Builder changePort(Problem.Builder problem, String right) {
@@ -203,16 +214,16 @@ public record ProbeFix(
                 .toList();
     }
 
-    /** A program may listen on a port that its spec does not declare, so this alone proves nothing. */
+    /** Returns true if the probe's port is neither among the declared ones nor seen open. This is only a hint. */
     private boolean hasUndeclaredPort() {
         String port = port(probe.spec());
         return !port.isEmpty()
                 && !declaredPorts().isEmpty()
                 && !declaredPorts().contains(port)
-                && atProbesPort().isEmpty();
+                && addressesAtProbePort().isEmpty();
     }
 
-    private String declaration() {
+    private String undeclaredPortSentence() {
         return "The probe uses port " + port(probe.spec()) + ", but the container declares only "
                 + HumanUnits.listed(declaredPorts()) + ".";
     }
@@ -224,21 +235,21 @@ public record ProbeFix(
                 .findFirst();
     }
 
-    private List<String> atProbesPort() {
+    private List<String> addressesAtProbePort() {
         return seen.listening.stream()
                 .filter(each -> each.endsWith(":" + port(probe.spec())))
                 .toList();
     }
 
     private boolean listensOnlyOnLoopback() {
-        return !atProbesPort().isEmpty() && atProbesPort().stream().allMatch(ProbeFix::isLoopback);
+        return !addressesAtProbePort().isEmpty() && addressesAtProbePort().stream().allMatch(ProbeFix::isLoopback);
     }
 
-    /** Is empty unless the container listens, but not on the probe's port. */
+    /** Returns the reachable ports of a pod with one container, if nothing listens on the probe's port. */
     private List<String> otherPorts() {
         if (seen.containers.size() != 1
                 || port(probe.spec()).isEmpty()
-                || !atProbesPort().isEmpty()) {
+                || !addressesAtProbePort().isEmpty()) {
             return List.of();
         }
         return seen.listening.stream()
@@ -252,14 +263,14 @@ public record ProbeFix(
         return address.startsWith("127.") || address.startsWith("[::1]");
     }
 
-    /** Is empty also for a probe with a host of its own, which does not use the pod's address. */
+    /** Returns httpGet, tcpSocket or grpc; empty for exec, and for a probe of another host than the pod. */
     private static Optional<String> handler(JsonNode probe) {
         return HANDLERS.stream()
                 .filter(each -> probe.has(each) && !probe.path(each).has("host"))
                 .findFirst();
     }
 
-    /** Resolves the name of a port. Returns "" without one. */
+    /** Returns the probe's port, with a name resolved to its number; "" if the probe has no port of the pod. */
     private String port(JsonNode anyProbe) {
         return handler(anyProbe)
                 .map(handler -> text(anyProbe.path(handler), "port"))

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Decides from Events whether the kubelet killed an instance of a container because of a probe.
+ * Decides from Events whether the kubelet killed an instance (one run of a container) because of a probe.
  *
- * @param spec of the container; a missing node if the pod no longer exists
- * @param events of the pod
- * @param endedAt now, if it still runs
+ * @param spec the container's spec; a missing node if the pod no longer exists
+ * @param events the pod's Events
+ * @param endedAt when the instance terminated; the current time if it still runs
  */
 public record ProbeKill(String container, JsonNode spec, Events events, Instant startedAt, Instant endedAt) {
     public static final String ID = ProbeFailed.ID;
@@ -26,13 +26,13 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
     /** "Container c failed liveness probe, will be restarted", or "Init container …" for a sidecar (kuberuntime_manager.go). */
     private static final Pattern KILLING = Pattern.compile("ontainer \\S+ failed (liveness|startup) probe");
 
-    /** The kubelet sends its Events from a queue, so they can arrive after the status. */
+    /** How long after the status an Event may arrive, because the kubelet sends Events from a queue. */
     public static final Duration LATE_EVENTS = Duration.ofSeconds(15);
 
     /** The longest time that is expected between a probe's last failure and the container's exit. */
     private static final Duration TIME_TO_STOP = Duration.ofMinutes(2);
 
-    /** At its rate limit, the kubelet sends one Event every five minutes, which may be about something else. */
+    /** The longest gap between a probe's Events at the rate limit, which allows any one Event in five minutes. */
     private static final Duration RARE_EVENTS = Duration.ofMinutes(15);
 
     /** From this count on, a probe's failures suggest a kill even if no Event can have been lost. */
@@ -54,7 +54,7 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
     public Optional<Event> killOfOtherInstance() {
         return kills().where(event -> event.first().isBefore(endedAt))
                 .where(event -> (event.last().isAfter(endedAt) && event.count() > 2) || events.mayLackNormal(endedAt))
-                .where(event -> canHaveKilled(probe(event)))
+                .where(event -> canHaveKilled(probeOf(event)))
                 .newest();
     }
 
@@ -83,6 +83,7 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
         return Stream.of("liveness", "startup").map(type -> Probe.of(type, spec, events.ofContainer(container)));
     }
 
+    /** Returns true if the container has a liveness or startup probe that can have killed it at its age. */
     public boolean isPossible() {
         return killingProbes().anyMatch(probe -> probe.exists() && canHaveKilled(probe));
     }
@@ -116,7 +117,7 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
                 : null;
     }
 
-    private Probe probe(Event kill) {
+    private Probe probeOf(Event kill) {
         return Probe.of(
                 kill.message().contains("failed startup") || kill.message().startsWith("Startup")
                         ? "startup"
@@ -126,14 +127,17 @@ public record ProbeKill(String container, JsonNode spec, Events events, Instant 
     }
 
     /**
-     * @param verb such as "killed"
+     * Returns the problem of a kill by the probe that this Event names, with its fix.
+     *
+     * @param verb the title's first words, such as "killed"
      * @param seen what the agent saw at that time
      */
     public Problem.Builder problem(Event kill, String verb, ProbeFix.Seen seen, Instant now) {
-        Probe probe = probe(kill);
+        Probe probe = probeOf(kill);
         Events earlier = probe.failures().where(event -> !event.first().isAfter(endedAt));
-        Events own = earlier.where(event -> event.occurred(startedAt, endedAt));
-        Event failure = (own.isEmpty() ? earlier : own).newest().orElse(null);
+        Events ofThisInstance = earlier.where(event -> event.occurred(startedAt, endedAt));
+        Event failure =
+                (ofThisInstance.isEmpty() ? earlier : ofThisInstance).newest().orElse(null);
         Problem.Builder problem = Problem.titled(verb + " because its " + probe.type() + " probe failed")
                 .id(ID)
                 .evidence(failure == null ? kill.quote(now) : failure.quote(now))

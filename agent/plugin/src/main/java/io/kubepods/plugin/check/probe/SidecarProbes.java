@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A probe fails with the sidecar that it goes through. */
+/** Blames a failing sidecar for the failure of another container's probe that goes through that sidecar. */
 public final class SidecarProbes {
     private static final String ISTIO = "istio-proxy";
 
@@ -42,13 +42,16 @@ public final class SidecarProbes {
                 .build();
     }
 
-    /** A sidecar that is ready again explains only refused connections. Any other answer shows that it was running. */
+    /**
+     * Returns true if the problem's probe goes through the cause's container, and that is unready. A sidecar that is
+     * ready again explains only refused connections, because any other answer shows that it was running.
+     */
     private static boolean explains(ApiPod pod, Problem cause, Problem problem) {
         String sidecar = String.valueOf(cause.container());
         String name = String.valueOf(problem.container());
         JsonNode spec = pod.specOf(name);
         boolean isDown = !pod.statusOf(sidecar).path("ready").asBoolean(true);
-        return types(problem).stream()
+        return probeTypes(problem).stream()
                 .map(type -> Probe.of(type, spec, pod.events().ofContainer(name)))
                 .filter(probe -> sidecar.equals(target(probe.spec(), spec, containers(pod))))
                 .anyMatch(probe -> isDown
@@ -60,7 +63,7 @@ public final class SidecarProbes {
     }
 
     /** Returns the probes that can have caused the problem. */
-    private static List<String> types(Problem problem) {
+    private static List<String> probeTypes(Problem problem) {
         return switch (problem.id()) {
             case NotReady.ID -> List.of("readiness", "startup");
             case ProbeKill.ID -> List.of("liveness", "startup");
