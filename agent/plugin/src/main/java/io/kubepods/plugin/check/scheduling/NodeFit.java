@@ -49,22 +49,22 @@ public final class NodeFit {
         return switch (closest) {
             case SELECTOR, TAINT, CORDON -> nodes.selected().isEmpty() ? addMissingLabel(problem) : addTaint(problem);
             case RESOURCES -> addLargeRequests(problem);
-            case HOST_PORT -> problem.evidence(portHolder());
+            case HOST_PORT -> problem.evidence(portHolderSentence());
             default -> problem;
         };
     }
 
     private Problem.Builder addMissingLabel(Problem.Builder problem) {
         List<JsonNode> terms = nodes.affinityTerms();
-        List<Requirement> all = new ArrayList<>(nodes.nodeSelector());
-        String field = terms.isEmpty() || !nodes.anyCandidateMeets(all) ? "nodeSelector" : "node affinity";
+        List<Requirement> required = new ArrayList<>(nodes.nodeSelector());
+        String field = terms.isEmpty() || !nodes.anyCandidateMeets(required) ? "nodeSelector" : "node affinity";
         if (!terms.isEmpty()) {
-            all.addAll(Requirement.ofSelector(terms.getFirst()));
+            required.addAll(Requirement.ofSelector(terms.getFirst()));
         }
-        List<Requirement> unmet = all.stream()
+        List<Requirement> unmet = required.stream()
                 .filter(each -> !nodes.anyCandidateMeets(List.of(each)))
                 .toList();
-        String labels = Requirement.joined(unmet.isEmpty() ? all : unmet);
+        String labels = Requirement.joined(unmet.isEmpty() ? required : unmet);
         if (labels.isEmpty()) {
             return problem;
         }
@@ -73,11 +73,11 @@ public final class NodeFit {
         return problem.cause(new Cause(Cause.Kind.NO_NODE_FITS, labels))
                 .evidence("No node matches " + labels + ", which its " + field + " asks for.")
                 .evidence(skipsControlPlane ? "The control plane does not count." : "")
-                .evidence(unmet.isEmpty() ? "" : existingValues(unmet.getFirst().key()))
+                .evidence(unmet.isEmpty() ? "" : existingValuesSentence(unmet.getFirst().key()))
                 .fix("Correct its " + field + ", or change the labels of a node.");
     }
 
-    private String existingValues(String label) {
+    private String existingValuesSentence(String label) {
         List<String> values = nodes.candidates().stream()
                 .map(node -> text(node.at("/metadata/labels"), label))
                 .filter(value -> !value.isEmpty())
@@ -115,7 +115,7 @@ public final class NodeFit {
                         "If such a node is meant for it, add a toleration. Otherwise remove the taint, or add a node.");
     }
 
-    /** The control plane is tainted on purpose, so it counts only if the pod selects nothing else. */
+    /** Groups the selected nodes by first untolerated taint. The control plane counts only if nothing else does. */
     private Map<String, List<JsonNode>> nodesByTaint() {
         List<JsonNode> workers = nodes.selected().stream()
                 .filter(node -> !NodeMatcher.isControlPlane(node))
@@ -128,25 +128,25 @@ public final class NodeFit {
 
     private Problem.Builder addLargeRequests(Problem.Builder problem) {
         Quantities requests = pod.parsed().info().resources().requests();
-        return problem.evidence(excess("cpu", requests, Quantities::cpuMillis, QuantityText::milliCpu))
-                .evidence(excess("memory", requests, Quantities::memoryBytes, HumanUnits::bytes));
+        return problem.evidence(excessSentence("cpu", requests, Quantities::cpuMillis, QuantityText::milliCpu))
+                .evidence(excessSentence("memory", requests, Quantities::memoryBytes, HumanUnits::bytes));
     }
 
-    private String excess(
+    private String excessSentence(
             String resource, Quantities requests, ToLongFunction<Quantities> amount, LongFunction<String> format) {
-        long asked = amount.applyAsLong(requests);
-        long most = nodes.usable().stream()
+        long requested = amount.applyAsLong(requests);
+        long maxAllocatable = nodes.usable().stream()
                 .map(node -> QuantityReader.quantities(node.at("/status/allocatable")))
                 .mapToLong(amount)
                 .max()
                 .orElse(0);
-        return most > 0 && asked > most
-                ? "It requests " + resource + " " + format.apply(asked) + ", but its largest node offers "
-                        + format.apply(most) + "."
+        return maxAllocatable > 0 && requested > maxAllocatable
+                ? "It requests " + resource + " " + format.apply(requested) + ", but its largest node offers "
+                        + format.apply(maxAllocatable) + "."
                 : "";
     }
 
-    private String portHolder() {
+    private String portHolderSentence() {
         List<String> names = nodes.usable().stream().map(Api::name).toList();
         return inventory.all(Inventory.Part.PORT_HOLDERS).stream()
                 .flatMap(json -> ApiPod.of(json, Events.UNREADABLE, pod.now()).stream())

@@ -33,7 +33,7 @@ public record NodeMatcher(ApiPod pod, Inventory inventory) {
                 .toList();
     }
 
-    /** The candidates that match the node selector, and one term of the node affinity. */
+    /** Returns the candidates that match the node selector, and one term of the node affinity. */
     List<JsonNode> selected() {
         List<JsonNode> terms = affinityTerms();
         return candidates().stream()
@@ -83,7 +83,7 @@ public record NodeMatcher(ApiPod pod, Inventory inventory) {
         return matchesName && meets(node, Requirement.ofSelector(term));
     }
 
-    /** Returns each as key=value. A cordon comes last. */
+    /** Returns the node's taints that keep the pod away, each as key=value. A cordon comes last. */
     List<String> untoleratedTaints(JsonNode node) {
         // A controller adds the taint of a cordon, but the scheduler does not wait for it.
         Stream<JsonNode> cordon = node.at("/spec/unschedulable").asBoolean(false)
@@ -99,8 +99,9 @@ public record NodeMatcher(ApiPod pod, Inventory inventory) {
     }
 
     private static boolean tolerates(JsonNode toleration, JsonNode taint) {
-        return Stream.of("key", "effect")
-                        .allMatch(field -> List.of("", text(taint, field)).contains(text(toleration, field)))
+        boolean matchesKeyAndEffect = Stream.of("key", "effect")
+                .allMatch(field -> List.of("", text(taint, field)).contains(text(toleration, field)));
+        return matchesKeyAndEffect
                 && (text(toleration, "operator").equals("Exists")
                         || text(toleration, "value").equals(text(taint, "value")));
     }

@@ -16,8 +16,9 @@ import java.util.Optional;
 /** A PersistentVolumeClaim without a volume, for which a pod waits. */
 public record PendingClaim(String name, Described claim) {
     /**
-     * With WaitForFirstConsumer, the scheduler chooses a node and then waits ten minutes for the volume, without a word in the pod. Until a node fits,
-     * such a claim is pending too, but is not the cause.
+     * Returns the first pending claim that keeps the pod from a node. With WaitForFirstConsumer, the scheduler chooses
+     * a node and then waits ten minutes for the volume, without a message in the pod. Until a node fits, such a claim
+     * is pending too, but is not the cause.
      *
      * @param refusal the scheduler's message, or ""
      */
@@ -40,6 +41,7 @@ public record PendingClaim(String name, Described claim) {
         return text(claim.json().at("/metadata/annotations"), "volume.kubernetes.io/" + key);
     }
 
+    /** Adds why the claim has no volume, and the fix. */
     public Problem.Builder addTo(Problem.Builder problem, Inventory inventory, Instant now) {
         String storageClass = text(claim.json().path("spec"), "storageClassName");
         String provisioner = annotation("storage-provisioner");

@@ -5,8 +5,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The reasons for which the scheduler refuses a node (pkg/scheduler/framework/plugins, 1.30 to 1.34). It gives each node's first reason only. So these are
- * in the reverse order of its filters: the first match is about the nodes that came closest.
+ * The reasons for which the scheduler refuses a node (pkg/scheduler/framework/plugins, 1.30 to 1.34). Its message has
+ * only each node's first reason. So the constants are in the reverse order of its filters, and the first match is about
+ * the nodes that came closest to fitting.
  */
 public enum Refusal {
     NO_CLAIM(
@@ -61,7 +62,7 @@ public enum Refusal {
         return Stream.of(values()).filter(each -> each.isIn(message)).findFirst();
     }
 
-    /** Without the nodes, it is not known whether a tainted or cordoned one is meant for the pod. */
+    /** Returns the fix for the scheduler's message. It cannot tell if a tainted or cordoned node is for the pod. */
     public static String fix(String message) {
         return closest(message).map(each -> each.fix).orElse("Change or provide what the scheduler misses.");
     }

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Says why the nearest PersistentVolume does not fit a claim (FindMatchingVolume in component-helpers, 1.34). */
 record VolumeFit(JsonNode claim) {
-    /** Is empty if a volume fits, or none comes close. */
+    /** Returns a sentence on the volume with the fewest differences; empty if a volume fits, or none comes close. */
     Optional<String> nearest(List<JsonNode> volumes) {
         return volumes.stream()
                 .min(Comparator.comparingInt(
