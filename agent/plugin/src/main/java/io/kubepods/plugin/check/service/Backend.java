@@ -17,17 +17,18 @@ import tools.jackson.databind.JsonNode;
 /**
  * What a Service sees of a pod or a template. It is equal for most replicas, so that a cluster's pods take little memory.
  *
- * @param workload the pod itself if it has none
+ * @param workload the pod's workload, or the pod itself if it has none
  * @param probedPorts the TCP ports of its probes
  */
 public record Backend(ObjectRef workload, JsonNode labels, List<Port> ports, List<String> probedPorts, State state) {
-    /** A pod in a crash loop can be ready for a moment. */
+    /** How long a restarted pod must be ready to count as READY. A pod in a crash loop can be ready for a moment. */
     private static final Duration STEADY = Duration.ofMinutes(1);
 
     public enum State {
         READY,
+        /** Ready, but only briefly since a restart. */
         RESTARTED,
-        /** All its containers run. */
+        /** Not ready, although all its containers run. */
         UNREADY,
         DOWN,
         NO_PODS
@@ -49,8 +50,8 @@ public record Backend(ObjectRef workload, JsonNode labels, List<Port> ports, Lis
         boolean runs = text(pod.status(), "phase").equals("Running")
                 && objects(pod.status(), "containerStatuses")
                         .allMatch(each -> each.path("state").has("running"));
-        State otherwise = runs ? State.UNREADY : State.DOWN;
-        State state = pod.isReady() ? ifReady : otherwise;
+        State ifUnready = runs ? State.UNREADY : State.DOWN;
+        State state = pod.isReady() ? ifReady : ifUnready;
         return of(workloadOf(pod), pod.json(), pod.isDeleted() ? State.DOWN : state);
     }
 

@@ -14,17 +14,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Follows a failing pod to a Service that its log or probe names, if that does not work. A variable that names one is no evidence. */
+/** Blames a broken Service that a failing pod's log or probe names. A name in a variable is no evidence. */
 public final class NeededService {
     private static final Pattern FAILED_CALL = Pattern.compile(
             "(?i)conn|dial|wait|time.?out|timed out|refused|reach|unavailable|resolve|lookup|unknownhost|getaddrinfo|upstream");
 
-    /** If a line has one, other words such as "redis" are not its host. */
+    /** Matches a host with domain and port. If a line has one, its other words, such as "redis", are no host. */
     private static final Pattern FULL_HOST = Pattern.compile("(?<![\\w.-])(?:[\\w-]++\\.){2,9}[a-z]+:\\d\\d");
 
     private NeededService() {}
 
-    /** Returns the lines of the log and of the probes' output that are about a failed call. */
+    /** Returns the lines of the log and of the probes' output that are about a failed call, or only their hosts. */
     public static String failedCalls(Stream<String> log, ApiPod pod) {
         Stream<String> probes = pod.events().withReason("Unhealthy").all().stream()
                 .map(Event::message)
@@ -54,9 +54,7 @@ public final class NeededService {
         String calls = failedCalls(problem.log().stream(), pod);
         return services.all()
                 .filter(service -> service.isNamedIn(calls, namespace))
-                .filter(service -> !(service.ref().namespace().equals(namespace)
-                                && service.selects(pod.json().at("/metadata/labels")))
-                        && isBroken(service, services))
+                .filter(service -> !isInFrontOf(service, pod) && isBroken(service, services))
                 .findFirst()
                 .map(service -> problem.toBuilder()
                         .cause(Cause.of(Cause.Kind.SERVICE, service.ref()))
@@ -65,6 +63,11 @@ public final class NeededService {
                         .fix(fix(service, services.behind(service)))
                         .build())
                 .orElse(problem);
+    }
+
+    private static boolean isInFrontOf(Service service, ApiPod pod) {
+        return service.ref().namespace().equals(pod.parsed().namespace())
+                && service.selects(pod.json().at("/metadata/labels"));
     }
 
     private static String fix(Service service, List<Backend> backends) {

@@ -11,15 +11,15 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A Service.
+ * The parts of a Kubernetes Service that decide which pods and ports it reaches.
  *
- * @param selector empty if something else provides its endpoints
+ * @param selector the labels of its pods; empty if something else provides its endpoints
  * @param address its cluster IP, or None
  * @param publishesUnready its {@code publishNotReadyAddresses}
  */
 public record Service(
         ObjectRef ref, List<Requirement> selector, String address, List<Port> ports, boolean publishesUnready) {
-    /** @param target a number or a name */
+    /** A port of the Service. The target is its targetPort: a number or a name. */
     public record Port(String target, String protocol) {}
 
     public static Service of(JsonNode json) {
@@ -45,7 +45,7 @@ public record Service(
         return !selector.isEmpty() && selector.stream().allMatch(each -> each.isMetBy(labels));
     }
 
-    /** The clients of a headless Service choose the port themselves. */
+    /** Returns true if the Service forwards to target ports. A headless one's clients choose the port themselves. */
     boolean routes() {
         return !selector.isEmpty() && !address.equals("None");
     }

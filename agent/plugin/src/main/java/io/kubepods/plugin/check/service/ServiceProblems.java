@@ -13,8 +13,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Compares a Service with its pods. */
+/** Finds a mistake in a Service's selector or ports. A backend is what the Service sees of a pod or a template. */
 public record ServiceProblems(Service service, Services all) {
     public static final Check.Kind SERVICE_MISMATCH = new Check.Kind(
             "service_mismatch",
@@ -23,7 +24,7 @@ public record ServiceProblems(Service service, Services all) {
             "Correct the Service's selector, `targetPort` or protocol.");
 
     private static final int SEVERITY = 75;
-    private static final int SUSPECTED = 50;
+    private static final int SUSPECTED_SEVERITY = 50;
 
     /**
      * Returns at most one problem or note.
@@ -52,40 +53,40 @@ public record ServiceProblems(Service service, Services all) {
         return ofPorts.stream()
                 .flatMap(Optional::stream)
                 .findFirst()
-                .map(first -> ofPorts.contains(Optional.<Problem>empty())
+                .map(first -> ofPorts.contains(Optional.<Problem>empty()) // another port or pod works
                         ? first.toBuilder().severity(0).suspicion(null).build()
                         : first);
     }
 
-    /** The workloads whose sockets could change the verdict. */
+    /** Returns the workloads whose listening sockets could change the result, because they declare no target port. */
     public Stream<ObjectRef> inDoubt() {
         return all.behind(service).stream()
                 .filter(each -> service.routes() && each.isReady() && !service.targetsDeclaredPort(each))
                 .map(Backend::workload);
     }
 
-    /** Leftovers are common. */
+    /** Reports a selector that matches no pod. Without a near match it is only a note, as leftovers are common. */
     private Problem withoutPods() {
         String title = service + " selects no pod";
         String selector = "Its selector is " + Requirement.joined(service.selector());
-        Backend meant = all.in(service.ref().namespace())
+        Backend intended = all.in(service.ref().namespace())
                 .filter(each -> service.routes() && each.state() != Backend.State.NO_PODS && nearlyMatches(each))
                 .max(Comparator.comparing(this::hasSameName))
                 .orElse(null);
-        if (meant == null) {
+        if (intended == null) {
             return SERVICE_MISMATCH
                     .note(title)
                     .evidence(selector + ", and no workload comes close.")
                     .build();
         }
         List<String> actual = service.selector().stream()
-                .filter(each -> !each.isMetBy(meant.labels()))
+                .filter(each -> !each.isMetBy(intended.labels()))
                 .map(Requirement::key)
-                .map(key -> meant.labels().has(key) ? key + "=" + text(meant.labels(), key) : "no label " + key)
+                .map(key -> intended.labels().has(key) ? key + "=" + text(intended.labels(), key) : "no label " + key)
                 .toList();
         return SERVICE_MISMATCH
                 .problem(SEVERITY, title)
-                .evidence(selector + ", but the pods of " + name(meant) + " have " + HumanUnits.listed(actual) + ".")
+                .evidence(selector + ", but the pods of " + name(intended) + " have " + HumanUnits.listed(actual) + ".")
                 .fix("Correct the Service's selector, or the labels of the pods.")
                 .build();
     }
@@ -111,12 +112,13 @@ public record ServiceProblems(Service service, Services all) {
                         && !all.isServed(backend, service));
     }
 
-    /** Values with other digits, such as v1 and v2, differ on purpose. */
+    /** Returns true if the values differ at most by a typo. Other digits, as in v1 and v2, differ on purpose. */
     private static boolean isAlike(String one, String other) {
         return NearestNames.distance(one, other) <= Math.min(2, one.length() / 3)
                 && one.replaceAll("\\D", "").equals(other.replaceAll("\\D", ""));
     }
 
+    /** Returns the problem if this port of the Service does not reach the backend. */
     private Optional<Problem.Builder> mismatch(Service.Port port, Backend backend) {
         Backend.Port declared = backend.port(port.target()).orElse(null);
         String ports = "The pods of " + name(backend) + " declare "
@@ -158,18 +160,24 @@ public record ServiceProblems(Service service, Services all) {
         if (!listening.isEmpty()) {
             return bySockets(problem, backend, number, listening);
         }
-        // Operators often declare only the port of their probes.
-        boolean usesOthers = declared == null
+        return byProbes(problem, backend, declared, number);
+    }
+
+    /** Suspects a port that the pods do not declare, if they declare and probe another one. */
+    private Optional<Problem.Builder> byProbes(
+            Problem.Builder problem, Backend backend, Backend.@Nullable Port declared, String number) {
+        // Operators often declare only the port of their probes, and not those for metrics and webhooks.
+        boolean probesUseOtherPort = declared == null
                 && !service.ref().name().matches(".*(metrics|webhook).*")
                 && !backend.probedPorts().contains(number)
                 && backend.probedPorts().stream()
                         .anyMatch(each -> backend.port(each).isPresent())
                 && !all.isServed(backend, service);
-        return Optional.of(problem.severity(SUSPECTED)
+        return Optional.of(problem.severity(SUSPECTED_SEVERITY)
                         .title(service + " probably has the wrong targetPort " + number)
                         .suspicion("The pods' probes use another port too. Whether they also listen on " + number
                                 + " is not known."))
-                .filter(_ -> usesOthers);
+                .filter(_ -> probesUseOtherPort);
     }
 
     /** Reports a port that is closed, or open only on a loopback address such as 127.0.0.1, because a Service cannot reach it. */

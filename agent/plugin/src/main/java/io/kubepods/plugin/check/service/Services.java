@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * The Services and pods of some namespaces.
  *
- * @param backends by namespace: all of it, or none
+ * @param backends the pods and templates by namespace. A namespace is either complete or absent
  * @param listening the addresses of one ready pod, for the workloads whose agent was asked
  * @param judged the Services that the user has asked about
  */
