@@ -16,9 +16,9 @@ import java.util.Comparator;
 import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 
-/** Suspects a ConfigMap that was edited shortly before a pod began to fail. Its managedFields have the time of the edit. */
+/** Suspects a ConfigMap that was edited in the hour before a pod began to fail. Its managedFields have the time. */
 public final class EditedConfigMaps {
-    private static final Duration SHORTLY = Duration.ofHours(1);
+    private static final Duration MAX_TIME_TO_FAILURE = Duration.ofHours(1);
 
     private EditedConfigMaps() {}
 
@@ -40,14 +40,14 @@ public final class EditedConfigMaps {
                 .map(Event::first)
                 .filter(unreadyAt::isAfter)
                 .orElse(unreadyAt);
-        for (JsonNode map : inventory.all(Inventory.Part.CONFIG_MAPS)) {
-            Instant editedAt = editedAt(map.path("metadata"));
-            if (Api.namespace(map).equals(pod.parsed().namespace())
-                    && pod.configMaps().contains(Api.name(map))
+        for (JsonNode configMap : inventory.all(Inventory.Part.CONFIG_MAPS)) {
+            Instant editedAt = editedAt(configMap.path("metadata"));
+            if (Api.namespace(configMap).equals(pod.parsed().namespace())
+                    && pod.configMaps().contains(Api.name(configMap))
                     && !editedAt.isAfter(failedAt)
-                    && editedAt.plus(SHORTLY).isAfter(failedAt)) {
+                    && editedAt.plus(MAX_TIME_TO_FAILURE).isAfter(failedAt)) {
                 return problem.toBuilder()
-                        .suspicion("Its ConfigMap " + Api.name(map) + " was edited "
+                        .suspicion("Its ConfigMap " + Api.name(configMap) + " was edited "
                                 + HumanUnits.duration(Duration.between(editedAt, failedAt)) + " before the failures.")
                         .build();
             }
@@ -55,7 +55,7 @@ public final class EditedConfigMaps {
         return problem;
     }
 
-    /** Returns 1970 if its data has not changed since its creation. */
+    /** Returns when the ConfigMap's data was last edited; 1970 if it has not changed since its creation. */
     private static Instant editedAt(JsonNode metadata) {
         Instant created = Api.time(metadata, "creationTimestamp", Instant.EPOCH);
         return objects(metadata, "managedFields")
