@@ -28,10 +28,10 @@ public final class AutoscalerProblems {
             .with(Trait.FOLLOWS_PODS);
 
     private static final int SEVERITY = 35;
-    private static final Duration BRIEF = Duration.ofMinutes(1);
+    private static final Duration MIN_FAILURE_TIME = Duration.ofMinutes(1);
 
-    /** The default of --horizontal-pod-autoscaler-cpu-initialization-period. */
-    private static final Duration NEW_PODS = Duration.ofMinutes(5);
+    /** How long new pods may lack metrics: the default of --horizontal-pod-autoscaler-cpu-initialization-period. */
+    private static final Duration NEW_PODS_TIME = Duration.ofMinutes(5);
 
     private static final Pattern NO_SAMPLES =
             Pattern.compile("did not receive metrics|no metrics returned|no pods returned");
@@ -51,7 +51,7 @@ public final class AutoscalerProblems {
         String message = text(condition, "message");
         String reason = text(condition, "reason");
         Duration age = Duration.between(Api.time(condition, "lastTransitionTime", Instant.EPOCH), now);
-        boolean lasts = age.compareTo(NO_SAMPLES.matcher(message).find() ? NEW_PODS : BRIEF) >= 0;
+        boolean lasts = age.compareTo(NO_SAMPLES.matcher(message).find() ? NEW_PODS_TIME : MIN_FAILURE_TIME) >= 0;
         Problem.Builder problem = NOT_SCALING
                 .problem(lasts ? SEVERITY : 0, autoscaler + " cannot scale: " + reason)
                 .evidence(Api.says(message));

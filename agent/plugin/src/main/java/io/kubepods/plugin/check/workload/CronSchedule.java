@@ -38,22 +38,23 @@ public final class CronSchedule {
     private final BitSet months;
     private final BitSet weekdays;
 
-    /** If the schedule restricts both the day of the month and that of the week, one of them is enough. */
+    /** False if the schedule restricts both the day of the month and the weekday. Then one of them is enough. */
     private final boolean needsBothDays;
 
     private CronSchedule(String[] fields) {
-        minutes = values(fields[0], 0, 59, List.of());
-        hours = values(fields[1], 0, 23, List.of());
-        days = values(fields[2], 1, 31, List.of());
-        months = values(fields[3], 1, 12, MONTHS);
-        weekdays = values(fields[4], 0, 6, WEEKDAYS);
+        minutes = parseField(fields[0], 0, 59, List.of());
+        hours = parseField(fields[1], 0, 23, List.of());
+        days = parseField(fields[2], 1, 31, List.of());
+        months = parseField(fields[3], 1, 12, MONTHS);
+        weekdays = parseField(fields[4], 0, 6, WEEKDAYS);
         needsBothDays = Stream.of(fields[2], fields[4]).anyMatch(field -> field.matches("[*?](/1)?"));
     }
 
     /**
-     * Is empty for a schedule or zone that it does not understand.
+     * Returns the number of runs after {@code after} and up to {@code until}; empty for an unknown schedule or zone.
+     * For example, "0 * * * *" has 2 runs from 10:00 to 12:00. Only the first 366 days count.
      *
-     * @param zone "" for that of the controller, which is usually UTC
+     * @param zone the time zone; "" for that of the controller, which is usually UTC
      */
     public static OptionalLong runs(String schedule, String zone, Instant after, Instant until) {
         String[] fields = MACROS.getOrDefault(schedule, schedule)
@@ -89,7 +90,7 @@ public final class CronSchedule {
                 && (needsBothDays ? isDay && isWeekday : isDay || isWeekday);
     }
 
-    private static BitSet values(String field, int min, int max, List<String> names) {
+    private static BitSet parseField(String field, int min, int max, List<String> names) {
         BitSet values = new BitSet();
         for (String part : field.split(",", -1)) {
             String[] rangeAndStep = part.replaceFirst("^[*?]", min + "-" + max).split("/", 2);

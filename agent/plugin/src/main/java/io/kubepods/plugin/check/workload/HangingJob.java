@@ -36,16 +36,17 @@ public final class HangingJob {
     private static final int MANY_RUNS = 3;
     private static final Duration LONG_OVERDUE = Duration.ofHours(1);
 
-    /** Some CronJobs always take longer than their interval, and rely on Forbid. */
-    private static final int TIMES_USUAL = 3;
+    /** A Job may take this multiple of the longest earlier one. Some always overrun their interval, with Forbid. */
+    private static final int MAX_DURATION_FACTOR = 3;
 
     private HangingJob() {}
 
+    /** Returns the problem if the oldest active Job has run far longer than earlier ones, and later runs are due. */
     public static Optional<Problem> of(Controller cronJob, List<Controller> jobs, Instant now) {
         Set<String> active = objects(cronJob.json().path("status"), "active")
                 .map(each -> text(each, "name"))
                 .collect(Collectors.toSet());
-        Duration usual = jobs.stream()
+        Duration longestEarlier = jobs.stream()
                 .flatMap(job -> Stream.ofNullable(Api.time(job.json().path("status"), "completionTime"))
                         .map(end -> Duration.between(created(job), end)))
                 .max(Comparator.naturalOrder())
@@ -55,22 +56,22 @@ public final class HangingJob {
                         && !job.json().at("/spec/suspend").asBoolean(false))
                 .min(Comparator.comparing(HangingJob::created))
                 .filter(job ->
-                        created(job).plus(usual.multipliedBy(TIMES_USUAL)).isBefore(now))
-                .filter(job -> runsSince(cronJob, job, now) >= MANY_RUNS
-                        || runsSince(cronJob, job, now.minus(LONG_OVERDUE)) > 0)
-                .filter(job -> !usual.isZero()
+                        created(job).plus(longestEarlier.multipliedBy(MAX_DURATION_FACTOR)).isBefore(now))
+                .filter(job -> runsDueSince(cronJob, job, now) >= MANY_RUNS
+                        || runsDueSince(cronJob, job, now.minus(LONG_OVERDUE)) > 0)
+                .filter(job -> !longestEarlier.isZero()
                         || (forbidsOverlap(cronJob) && !job.json().path("spec").has("activeDeadlineSeconds")))
-                .map(job -> problem(cronJob, job, usual, now));
+                .map(job -> problem(cronJob, job, longestEarlier, now));
     }
 
-    private static Problem problem(Controller cronJob, Controller job, Duration usual, Instant now) {
+    private static Problem problem(Controller cronJob, Controller job, Duration longestEarlier, Instant now) {
         String title = forbidsOverlap(cronJob)
-                ? " has skipped " + count(runsSince(cronJob, job, now), "run") + ", because its Job does not end"
+                ? " has skipped " + count(runsDueSince(cronJob, job, now), "run") + ", because its Job does not end"
                 : " has a Job that does not end";
         return JOB_HANGS
                 .problem(SEVERITY, cronJob + title)
                 .evidence(job + " was created " + ago(created(job), now) + ".")
-                .evidence(usual.isZero() ? "" : "Earlier Jobs took at most " + duration(usual) + ".")
+                .evidence(longestEarlier.isZero() ? "" : "Earlier Jobs took at most " + duration(longestEarlier) + ".")
                 .evidence(
                         forbidsOverlap(cronJob)
                                 ? "With concurrencyPolicy: Forbid, no other Job starts until it has ended."
@@ -86,7 +87,7 @@ public final class HangingJob {
         return text(cronJob.json().path("spec"), "concurrencyPolicy").equals("Forbid");
     }
 
-    private static long runsSince(Controller cronJob, Controller job, Instant until) {
+    private static long runsDueSince(Controller cronJob, Controller job, Instant until) {
         JsonNode spec = cronJob.json().path("spec");
         return CronSchedule.runs(text(spec, "schedule"), text(spec, "timeZone"), created(job), until)
                 .orElse(0);

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A rolling update starts a new pod beside the old ones. This adds to the new pod's problems if an old one is in its way. */
+/** Adds to a new pod's problems if an old pod is in its way. A rolling update starts new pods beside the old ones. */
 public record OldPods(Rollout rollout, ApiPod pod) {
-
     private static final Pattern ONE_FOR_EACH_NODE = Pattern.compile("didn't have free ports|anti-affinity rules");
 
+    /** Explains a waiting pod, if old pods hold its volume, its host port or, by anti-affinity, its node. */
     public Problem addToWait(Problem problem) {
         Optional<VolumeDeadlock> deadlock = VolumeDeadlock.of(rollout, pod);
         if (deadlock.isPresent()) {
@@ -24,8 +24,8 @@ public record OldPods(Rollout rollout, ApiPod pod) {
         }
         String refusal = text(Api.condition(pod.json(), "PodScheduled", "False"), "message");
         if (!ONE_FOR_EACH_NODE.matcher(refusal).find()
-                || others().size() < rollout.wantedPods()
-                || !others().stream().limit(1).allMatch(this::hasSameDemands)) {
+                || readyOldPods().size() < rollout.wantedPods()
+                || !readyOldPods().stream().limit(1).allMatch(this::hasSameDemands)) {
             return problem;
         }
         return problem.toBuilder()
@@ -38,12 +38,12 @@ public record OldPods(Rollout rollout, ApiPod pod) {
                 .build();
     }
 
-    /** ReadWriteOnce lets two pods of one node use a volume. */
+    /** Adds to a crash that an old pod uses the same claim, which ReadWriteOnce allows on one node. */
     public Problem addToCrash(Problem problem) {
         if (rollout.wantedPods() != 1) {
             return problem;
         }
-        return others().stream()
+        return readyOldPods().stream()
                 .filter(old -> !Collections.disjoint(old.claims(), pod.claims()))
                 .findFirst()
                 .map(old -> problem.toBuilder()
@@ -53,14 +53,14 @@ public record OldPods(Rollout rollout, ApiPod pod) {
                 .orElse(problem);
     }
 
-    /** Otherwise the new pod may not fit after the old one is gone either. */
+    /** Returns true if both pods ask the same of a node. If not, the new one may not fit in the old one's place. */
     private boolean hasSameDemands(ApiPod old) {
         return Stream.of("hostPort", "affinity", "nodeSelector")
                 .allMatch(
                         field -> old.spec().findValues(field).equals(pod.spec().findValues(field)));
     }
 
-    private List<ApiPod> others() {
+    private List<ApiPod> readyOldPods() {
         return rollout.isNewInDeployment(pod) ? rollout.readyOldPods() : List.of();
     }
 }

@@ -26,7 +26,7 @@ public record Revision(long number, String name, JsonNode template, Instant crea
                 Api.time(metadata, "creationTimestamp", Instant.EPOCH));
     }
 
-    /** The label of a StatefulSet's pod has the whole name, and the others have its end. */
+    /** Returns true for a pod of this revision. A StatefulSet's label has the whole name, and others have its end. */
     boolean includes(ApiPod pod) {
         JsonNode labels = pod.json().at("/metadata/labels");
         return Stream.of("controller-revision-hash", "pod-template-hash")

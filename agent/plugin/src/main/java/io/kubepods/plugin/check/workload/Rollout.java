@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** A Deployment, StatefulSet or DaemonSet with its history. It sorts its pods once, because the checks ask again for each pod. */
+/** A Deployment, StatefulSet or DaemonSet with its revisions and pods. The pods are grouped once, for all checks. */
 public final class Rollout {
     public static final Set<String> KINDS = Set.of("Deployment", "StatefulSet", "DaemonSet");
 
@@ -21,10 +21,7 @@ public final class Rollout {
     private final List<ApiPod> oldPods;
     private final List<ApiPod> readyOldPods;
 
-    /**
-     * @param revisions the newest first
-     * @param pods all of them, also if the user has asked about one
-     */
+    /** Takes the revisions, the newest first, and all pods of the workload, also if the user asked about one. */
     public Rollout(Controller workload, List<Revision> revisions, List<ApiPod> pods) {
         this.workload = workload;
         this.revisions = revisions;
@@ -32,10 +29,10 @@ public final class Rollout {
         activePods =
                 pods.stream().filter(pod -> !pod.isDeleted() && !pod.hasEnded()).toList();
         JsonNode json = workload.json();
-        boolean isSeen = json.at("/status/observedGeneration").asLong(0)
+        boolean isObserved = json.at("/status/observedGeneration").asLong(0)
                 >= json.at("/metadata/generation").asLong(0);
         boolean recreates = text(json.at("/spec/strategy"), "type").equals("Recreate");
-        current = revisions.stream().findFirst().filter(newest -> isSeen && (!recreates || hasTemplateOf(newest)));
+        current = revisions.stream().findFirst().filter(newest -> isObserved && (!recreates || hasTemplateOf(newest)));
         oldPods = current.stream()
                 .flatMap(newest -> activePods.stream().filter(pod -> !newest.includes(pod)))
                 .toList();
@@ -54,7 +51,10 @@ public final class Rollout {
         return pods;
     }
 
-    /** Is empty until the controller has seen the last change. With Recreate, the new revision exists only after the old pods are gone. */
+    /**
+     * Returns the newest revision; empty until the controller has seen the last change. With Recreate, the new revision
+     * exists only after the old pods are gone.
+     */
     public Optional<Revision> current() {
         return current;
     }
@@ -64,7 +64,7 @@ public final class Rollout {
                 .isEmpty();
     }
 
-    /** Leaves out pods that were deleted or have ended. */
+    /** Returns the pods that are not being deleted, and have not terminated. */
     List<ApiPod> activePods() {
         return activePods;
     }

@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether the newest revision is why pods fail, and adds what it has changed to their problems. */
 public final class RolloutVerdict {
-    /** Without an old pod to compare with, only a recent rollout is a likely cause. */
+    /** The age up to which a rollout is a likely cause, if no old pod is left to compare with. */
     private static final Duration RECENT = Duration.ofDays(1);
 
     /** A revision has worked if a pod was ready at this age, and has not restarted this often. */
     private static final Duration LONG_RUN = Duration.ofMinutes(15);
 
-    private static final Duration LEAST_RUN = Duration.ofSeconds(30);
+    private static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(30);
     private static final Duration SLOW_START = Duration.ofMinutes(5);
 
     private final Rollout rollout;
@@ -48,9 +48,10 @@ public final class RolloutVerdict {
     private final Map<String, Problem> failures = new HashMap<>();
 
     /** The failing pods of the current revision, by name. */
-    private final Map<String, ApiPod> failingNow = new LinkedHashMap<>();
+    private final Map<String, ApiPod> failingCurrentPods = new LinkedHashMap<>();
 
     private final Optional<Revision> lastHealthy;
+    /** The older revision that the current one is compared with, and that an undo returns to. */
     private final Optional<Revision> baseline;
 
     /**
@@ -71,13 +72,13 @@ public final class RolloutVerdict {
                     .findFirst()
                     .ifPresent(worst -> failures.put(pod.parsed().name(), worst));
         }
-        failingPods(current).forEach(pod -> failingNow.put(pod.parsed().name(), pod));
+        failingPods(current).forEach(pod -> failingCurrentPods.put(pod.parsed().name(), pod));
         lastHealthy = older().filter(each -> healthyPods(each) > 0 && !isFailing(each))
                 .findFirst();
         baseline = findBaseline();
     }
 
-    /** Is empty unless the newest revision fails, and there is an older one to compare it with. */
+    /** Returns the verdict if the newest revision fails and there is an older one to compare it with. */
     public static Optional<RolloutVerdict> of(Rollout rollout, Function<ApiPod, List<Problem>> problems, Instant now) {
         return rollout.current()
                 .map(current -> new RolloutVerdict(rollout, current, problems, now))
@@ -85,7 +86,10 @@ public final class RolloutVerdict {
                 .filter(verdict -> verdict.failsEverywhere() || verdict.baseline.isPresent());
     }
 
-    /** A pod in a crash loop can be ready for a moment. An earlier pod of its name may have had another revision. */
+    /**
+     * Returns true if the problem counts against the pod's revision. A critical one counts even for a ready pod,
+     * because a crash loop has ready moments. An earlier pod of this name may have had another revision.
+     */
     private static boolean isFailure(Problem problem, ApiPod pod) {
         boolean isCritical = OngoingProblem.Level.of(problem.severity()) == OngoingProblem.Level.CRITICAL;
         boolean keepsItDown = problem.time() != null
@@ -98,16 +102,16 @@ public final class RolloutVerdict {
                 && (isCritical || (keepsItDown && !pod.isReady()));
     }
 
-    /** A program may crash until its database is ready. */
+    /** Returns true if a crashed container runs steadily again. A program may crash until its database is ready. */
     private static boolean hasRecovered(Problem problem, ApiPod pod) {
         String container = String.valueOf(problem.container());
         Duration twiceAsLong = ApiPod.lastRun(pod.statusOf(container)).multipliedBy(2);
         return problem.id().equals(Failed.ID)
                 && pod.isReady()
-                && pod.isOlder(pod.runningSince(container), Collections.max(List.of(LEAST_RUN, twiceAsLong)));
+                && pod.isOlder(pod.runningSince(container), Collections.max(List.of(MIN_RECOVERY_TIME, twiceAsLong)));
     }
 
-    /** Without an old pod, nothing says how long a start takes. */
+    /** Returns true for a young unready pod, if there is no old pod that shows how long a start takes. */
     private boolean mayBeStarting(Problem problem, ApiPod pod) {
         return problem.id().equals(NotReady.ID)
                 && !pod.isOlder(pod.created(), SLOW_START)
@@ -140,8 +144,9 @@ public final class RolloutVerdict {
     }
 
     /**
-     * Without a readiness probe, or with the strategy Recreate, a bad rollout replaces all old pods.
-     * The previous revision is then the baseline, until the rollout is no longer {@link #RECENT} or a new pod has worked for {@link #LONG_RUN}.
+     * Returns the last healthy revision, or else the previous one if it has no pods left. Without a readiness probe, or
+     * with the strategy Recreate, a bad rollout replaces all old pods. The previous revision counts only while the
+     * rollout is {@link #RECENT}, and no new pod has worked for {@link #LONG_RUN}.
      */
     private Optional<Revision> findBaseline() {
         boolean mayBeCause = !failsEverywhere()
@@ -185,10 +190,10 @@ public final class RolloutVerdict {
                 + count(rollout.activePods().size(), "pod") + ")";
     }
 
-    /** Returns the problem unchanged, unless it is the worst one of a pod of the failing revision. */
+    /** Adds the rollout's changes, and how to undo them, to the worst problem of a pod of the failing revision. */
     public Problem addTo(Problem problem, String pod) {
         Revision baseline = this.baseline.orElse(null);
-        if (baseline == null || !problem.equals(failures.get(pod)) || !failingNow.containsKey(pod)) {
+        if (baseline == null || !problem.equals(failures.get(pod)) || !failingCurrentPods.containsKey(pod)) {
             return problem;
         }
         List<String> changes = TemplateChanges.between(baseline.template(), current.template(), problem.container());
@@ -205,9 +210,9 @@ public final class RolloutVerdict {
         return result.build();
     }
 
-    /** A problem of the whole pod, such as no room on any node, can also keep a pod of the old revision waiting. */
+    /** Returns true if an undo is a good fix. A problem of the whole pod, such as no room, can hit old pods too. */
     private boolean canUndo(Problem problem, List<String> changes) {
-        boolean mayFollow = problem.container() != null
+        boolean mayFollowFromChange = problem.container() != null
                 || changes.stream()
                         .anyMatch(Pattern.compile(
                                         "requests\\.|limits\\.|^(volume|node|affinity|toleration|topology|runtimeClass)")
@@ -218,14 +223,14 @@ public final class RolloutVerdict {
                         || problem.id().equals(Killed.ID)
                         || problem.cause().is(Cause.Kind.HEAP_EXHAUSTED)
                         || !problem.edits().isEmpty());
-        return mayFollow
+        return mayFollowFromChange
                 && !hasSaferFix
                 && !problem.hasAction()
                 && !rollout.isPaused()
                 && !rollout.workload().hasOwner();
     }
 
-    /** A rollback reuses the object of the old revision. A second one would return to what the first has left. */
+    /** Returns true if a rollback has left the baseline. A rollback reuses an old revision's object and its age. */
     private boolean wasAbandoned(Revision baseline) {
         return lastHealthy.isEmpty() && current.created().isBefore(baseline.created());
     }
@@ -243,7 +248,7 @@ public final class RolloutVerdict {
         if (rollout.workload().keepsUnreadyPods()) {
             deployer.ifPresent(
                     _ -> problem.then("After going back, delete the pod, because its controller does not replace it:"));
-            failingNow.values().forEach(pod -> problem.then(new Step.Delete("", pod.ref())));
+            failingCurrentPods.values().forEach(pod -> problem.then(new Step.Delete("", pod.ref())));
         }
     }
 }

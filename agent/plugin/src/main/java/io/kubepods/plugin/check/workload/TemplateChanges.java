@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Lists the differences between two templates of a pod. It shows a value only for fields that cannot hold a secret, and otherwise the name. */
 final class TemplateChanges {
-    /** {@code kubectl rollout restart} changes only this. */
+    /** The only change that {@code kubectl rollout restart} makes. */
     static final String RESTART = "annotation kubectl.kubernetes.io/restartedAt";
 
     private static final int MAX_CHANGES = 12;
@@ -37,13 +37,16 @@ final class TemplateChanges {
 
     private TemplateChanges() {}
 
-    /** @param container its changes come first, and without its name; null for the first one */
+    /**
+     * Returns the changes, such as "image a → b". Those of {@code container} come first, and lack its name. Null stands
+     * for the first container.
+     */
     static List<String> between(JsonNode before, JsonNode after, @Nullable String container) {
         TemplateChanges all = new TemplateChanges();
-        all.containers(before.path("spec"), after.path("spec"), container);
-        all.fields("", "", before.path("spec"), after.path("spec"));
-        all.names("annotation ", before.at("/metadata/annotations"), after.at("/metadata/annotations"));
-        all.names("label ", before.at("/metadata/labels"), after.at("/metadata/labels"));
+        all.compareContainers(before.path("spec"), after.path("spec"), container);
+        all.compareFields("", "", before.path("spec"), after.path("spec"));
+        all.compareKeys("annotation ", before.at("/metadata/annotations"), after.at("/metadata/annotations"));
+        all.compareKeys("label ", before.at("/metadata/labels"), after.at("/metadata/labels"));
         List<String> changes = all.changes;
         changes.remove("label pod-template-hash");
         return changes.size() <= MAX_CHANGES
@@ -54,7 +57,7 @@ final class TemplateChanges {
                         .toList();
     }
 
-    private void containers(JsonNode oldSpec, JsonNode newSpec, @Nullable String container) {
+    private void compareContainers(JsonNode oldSpec, JsonNode newSpec, @Nullable String container) {
         JsonNode before = byKey(elements(oldSpec, "containers", "initContainers"), "name");
         JsonNode after = byKey(elements(newSpec, "containers", "initContainers"), "name");
         String first = Objects.requireNonNullElse(container, text(newSpec.at("/containers/0"), "name"));
@@ -62,49 +65,49 @@ final class TemplateChanges {
                 .sorted(Comparator.comparing(name -> !name.equals(first)))
                 .forEach(name -> {
                     if (before.has(name) && after.has(name)) {
-                        fields(
+                        compareFields(
                                 name.equals(first) ? "" : "container " + name + ": ",
                                 "",
                                 before.path(name),
                                 after.path(name));
                     } else {
-                        changes.add("container " + name + presence(before.path(name), after.path(name)));
+                        changes.add("container " + name + addedOrRemoved(before.path(name), after.path(name)));
                     }
                 });
     }
 
-    private void fields(String owner, String prefix, JsonNode before, JsonNode after) {
-        changed(before, after).forEach(name -> field(owner, prefix + name, before.path(name), after.path(name)));
+    private void compareFields(String owner, String prefix, JsonNode before, JsonNode after) {
+        changed(before, after).forEach(name -> compareField(owner, prefix + name, before.path(name), after.path(name)));
     }
 
-    private void field(String owner, String path, JsonNode before, JsonNode after) {
+    private void compareField(String owner, String path, JsonNode before, JsonNode after) {
         switch (path) {
             case "containers", "initContainers", "serviceAccount" -> {} // the last is a copy of serviceAccountName
-            case "env" -> entries(owner, before, after, "name");
-            case "volumes" -> entries("volume ", before, after, "name");
-            case "volumeMounts" -> entries(owner + "mount ", before, after, "mountPath");
+            case "env" -> compareEntries(owner, before, after, "name");
+            case "volumes" -> compareEntries("volume ", before, after, "name");
+            case "volumeMounts" -> compareEntries(owner + "mount ", before, after, "mountPath");
             default -> {
                 if (OPENED.matcher(path).matches()
                         || (PROBE.matcher(path).matches() && before.isObject() && after.isObject())) {
-                    fields(owner, path + ".", before, after);
+                    compareFields(owner, path + ".", before, after);
                 } else if (SHOWN.matcher(path).matches() && !before.isContainer() && !after.isContainer()) {
-                    changes.add(owner + path.replaceFirst("^resources\\.", "") + " " + value(before) + " → "
-                            + value(after));
+                    changes.add(owner + path.replaceFirst("^resources\\.", "") + " " + shownValue(before) + " → "
+                            + shownValue(after));
                 } else {
-                    changes.add(owner + path + presence(before, after));
+                    changes.add(owner + path + addedOrRemoved(before, after));
                 }
             }
         }
     }
 
-    private void entries(String noun, JsonNode oldList, JsonNode newList, String key) {
+    private void compareEntries(String noun, JsonNode oldList, JsonNode newList, String key) {
         JsonNode before = byKey(oldList, key);
         JsonNode after = byKey(newList, key);
         changed(before, after)
-                .forEach(name -> changes.add(noun + name + presence(before.path(name), after.path(name))));
+                .forEach(name -> changes.add(noun + name + addedOrRemoved(before.path(name), after.path(name))));
     }
 
-    private void names(String noun, JsonNode before, JsonNode after) {
+    private void compareKeys(String noun, JsonNode before, JsonNode after) {
         changed(before, after).forEach(name -> changes.add(noun + name));
     }
 
@@ -120,15 +123,15 @@ final class TemplateChanges {
         return object;
     }
 
-    private static String presence(JsonNode before, JsonNode after) {
+    private static String addedOrRemoved(JsonNode before, JsonNode after) {
         if (before.isMissingNode()) {
             return " (added)";
         }
         return after.isMissingNode() ? " (removed)" : "";
     }
 
-    /** Shortens the digest of an image. */
-    private static String value(JsonNode value) {
+    /** Returns the value as text, with an image's digest shortened. */
+    private static String shownValue(JsonNode value) {
         return value.isMissingNode()
                 ? "none"
                 : Api.bounded(value.asString("")).replaceFirst("(@sha256:\\w{12})\\w+", "$1…");

@@ -18,8 +18,7 @@ import java.util.Optional;
  * @param holder the old pod
  */
 record VolumeDeadlock(Rollout rollout, String holder) {
-
-    /** With maxUnavailable, the controller deletes an old pod just after it has created the new one. */
+    /** The time that the controller gets to delete an old pod. With maxUnavailable, it creates the new pod first. */
     private static final Duration SCALE_DOWN = Duration.ofSeconds(10);
 
     static Optional<VolumeDeadlock> of(Rollout rollout, ApiPod pod) {
