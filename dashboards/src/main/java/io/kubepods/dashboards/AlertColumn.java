@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The column "Alert": an alert's name, and its reason if the name says little. Grafana joins the {@link #LABELS} with commas, and a mapping words the
- * result.
+ * The column "Alert": an alert's name, and its reason if the name says little. Grafana joins the {@link #LABELS} with
+ * commas (left), and a value mapping replaces that text by a readable one (right).
  *
  * <pre>
  * KubepodsOomLoop,oom_killed,container_limit,true   OomLoop: maybe a leak
@@ -33,17 +33,17 @@ final class AlertColumn {
 
     private static List<Object> mappings() {
         List<Object> mappings = new ArrayList<>();
-        mappings.add(ofPattern("^Kubepods(\\w+),.*true$", text("$1: maybe a leak")));
+        mappings.add(ofPattern("^Kubepods(\\w+),.*true$", text("$1: maybe a leak"))); // the label leak is true
         mappings.add(reason("([^,_]+)_([^,_]+)", "$2 $3"));
         mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4"));
         mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4 $5"));
-        mappings.add(reason("([^,]+)", "$2"));
-        mappings.add(ofPattern("^(?:Kubepods)?([^,]*).*$", text("$1")));
+        mappings.add(reason("([^,]+)", "$2")); // any other reason, unchanged
+        mappings.add(ofPattern("^(?:Kubepods)?([^,]*).*$", text("$1"))); // only the name
         return mappings;
     }
 
     /** Returns a mapping that shows the name and these words. Grafana applies only one mapping, so each number of underscores needs its own. */
-    private static Object reason(String pattern, String words) {
-        return ofPattern(BEFORE_REASON + pattern + ",*$", text("$1: " + words));
+    private static Object reason(String reasonPattern, String reasonWords) {
+        return ofPattern(BEFORE_REASON + reasonPattern + ",*$", text("$1: " + reasonWords));
     }
 }

@@ -4,35 +4,38 @@ import static io.kubepods.dashboards.GrafanaJson.object;
 
 import java.util.Arrays;
 
-/** Gives each panel the highest free place, and of those the leftmost. */
+/**
+ * Places panels on Grafana's grid. Each panel gets the highest free place, and of those the leftmost. For example,
+ * panels of 6 by 3, 18 by 6 and 6 by 3 get the places (0, 0), (6, 0) and (0, 3).
+ */
 final class Layout {
     static final int PAGE_WIDTH = 24;
 
     /** The first free line of each column of the grid. */
-    private final int[] free = new int[PAGE_WIDTH];
+    private final int[] firstFreeLines = new int[PAGE_WIDTH];
 
     Layout(int top) {
-        Arrays.fill(free, top);
+        Arrays.fill(firstFreeLines, top);
     }
 
-    /** Returns Grafana's gridPos. */
+    /** Reserves a place for a panel of this size, and returns the place as Grafana's gridPos. */
     Object place(Panel.Size size) {
         int x = 0;
-        for (int other = 1; other + size.width() <= PAGE_WIDTH; other++) {
-            if (firstFree(other, size.width()) < firstFree(x, size.width())) {
-                x = other;
+        for (int otherX = 1; otherX + size.width() <= PAGE_WIDTH; otherX++) {
+            if (firstFreeLine(otherX, size.width()) < firstFreeLine(x, size.width())) {
+                x = otherX;
             }
         }
-        int y = firstFree(x, size.width());
-        Arrays.fill(free, x, x + size.width(), y + size.height());
+        int y = firstFreeLine(x, size.width());
+        Arrays.fill(firstFreeLines, x, x + size.width(), y + size.height());
         return object("x", x, "y", y, "w", size.width(), "h", size.height());
     }
 
     int bottom() {
-        return firstFree(0, PAGE_WIDTH);
+        return firstFreeLine(0, PAGE_WIDTH);
     }
 
-    private int firstFree(int x, int width) {
-        return Arrays.stream(free, x, x + width).max().orElseThrow();
+    private int firstFreeLine(int x, int width) {
+        return Arrays.stream(firstFreeLines, x, x + width).max().orElseThrow();
     }
 }

@@ -12,11 +12,12 @@ final class Mapping {
         return object("type", "value", "options", resultByValue);
     }
 
-    /** The result's text can use the groups of the pattern. */
+    /** Returns a mapping for the values that match the pattern. The result's text can use the pattern's groups. */
     static Object ofPattern(String pattern, Object result) {
         return object("type", "regex", "options", object("pattern", pattern, "result", result));
     }
 
+    /** Returns the result of a mapping that shows this text. */
     static Object text(String text) {
         return object("text", text);
     }

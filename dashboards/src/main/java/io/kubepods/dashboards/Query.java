@@ -1,7 +1,7 @@
 package io.kubepods.dashboards;
 
 /**
- * A query in PromQL, as {@link Dashboard} expands it.
+ * A query in PromQL, with placeholders that {@link Dashboard#expand} replaces.
  *
  * @param name the legend of a line, or the title of a column
  */

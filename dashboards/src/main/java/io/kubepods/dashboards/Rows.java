@@ -10,7 +10,7 @@ import static io.kubepods.dashboards.Column.WORKLOAD;
 
 import java.util.List;
 
-/** The subject of a table's rows: the labels that identify it, and the columns that name it. */
+/** What each row of a table stands for. {@link Dashboard#expand} replaces placeholders such as {@code @pod}. */
 enum Rows {
     CONTAINERS("@container"),
     PODS("@pod"),
@@ -18,13 +18,13 @@ enum Rows {
     WORKLOADS("@workload"),
     WORKLOAD_CONTAINERS("@workload, container");
 
-    private final String labels;
+    private final String identifyingLabels;
 
-    Rows(String labels) {
-        this.labels = labels;
+    Rows(String identifyingLabels) {
+        this.identifyingLabels = identifyingLabels;
     }
 
-    List<Column> names() {
+    List<Column> nameColumns() {
         return switch (this) {
             case CONTAINERS -> List.of(CLUSTER, NAMESPACE, POD, CONTAINER);
             case PODS -> List.of(CLUSTER, NAMESPACE, POD);
@@ -34,8 +34,8 @@ enum Rows {
         };
     }
 
-    /** One value for each subject. Other labels are dropped, so that all columns have the same rows. */
-    String each(String expression) {
-        return "max by (" + labels + ") (\n" + expression + ")";
+    /** Returns a query with one value for each row. It drops other labels, so that all columns have the same rows. */
+    String maxPerRow(String expression) {
+        return "max by (" + identifyingLabels + ") (\n" + expression + ")";
     }
 }

@@ -3,14 +3,15 @@ package io.kubepods.dashboards;
 import static io.kubepods.dashboards.GrafanaJson.object;
 import static io.kubepods.dashboards.Mapping.text;
 
-/** Stands beside panels that read recorded series. Without it, missing rules would look like a cluster without problems. */
+/** A panel that says whether the recording rules exist. Missing rules would otherwise look like a healthy cluster. */
 final class RulesNotice {
     private static final String RECORDED = "namespace:kubepods_memory_working_set_bytes:sum{cluster=~\"$cluster\"}";
 
     private RulesNotice() {}
 
-    /** @param needs a sentence that says which panels need the rules */
+    /** Returns the panel. {@code needs} is a sentence that says which other panels need the rules. */
     static Stat of(String needs) {
+        // The result is 2 if the series also existed before the time range, 1 if it only exists now, and otherwise 0.
         String query = "group(%1$s) + group(last_over_time(%1$s[1h] offset $__range))\nor group(%1$s) or vector(0)";
         Tile state = Tile.of("", Unit.NUMBER, query.formatted(RECORDED))
                 .texts(object(

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One number of a {@link Stat}. It is grey, unless its value shows harm, or proves that there is none.
  *
- * @param name "" if it is the only one of its panel
+ * @param name the caption; "" if the panel has only this tile
  * @param field Grafana's settings of the value
  */
 record Tile(String name, Unit unit, String expression, Map<String, Object> field) {
@@ -23,24 +23,25 @@ record Tile(String name, Unit unit, String expression, Map<String, Object> field
         return new Tile(name, unit, expression, unit.settings());
     }
 
-    /** Shows 0 without a result, but only if the agents' series are there. */
+    /** Returns a copy that shows 0 if the query has no result, but only if the agents' series exist. */
     Tile orZero() {
         return new Tile(name, unit, expression + "\nor 0 * group(kubepods_node_info{@})", field);
     }
 
-    Tile colors(String below, double threshold, String from) {
-        return with("thresholds", thresholds(step(below, null), step(from, threshold)));
+    Tile colors(String colorBelow, double threshold, String colorFromThreshold) {
+        return with("thresholds", thresholds(step(colorBelow, null), step(colorFromThreshold, threshold)));
     }
 
     Tile color(String color) {
         return with("thresholds", always(color));
     }
 
-    /** Shows a text for each value. */
+    /** Returns a copy that shows texts in place of these values. */
     Tile texts(Map<String, Object> byValue) {
         return with("mappings", List.of(Mapping.ofValues(byValue)));
     }
 
+    /** Returns thresholds that give every value this colour. */
     static Object always(String color) {
         return thresholds(step(color, null));
     }
@@ -49,8 +50,8 @@ record Tile(String name, Unit unit, String expression, Map<String, Object> field
         return object("mode", "absolute", "steps", List.of(steps));
     }
 
-    private static Object step(String color, @Nullable Double from) {
-        return object("color", color, "value", from);
+    private static Object step(String color, @Nullable Double fromValue) {
+        return object("color", color, "value", fromValue);
     }
 
     private Tile with(String setting, Object value) {
