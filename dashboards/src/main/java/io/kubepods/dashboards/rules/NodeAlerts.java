@@ -8,7 +8,7 @@ import static io.kubepods.dashboards.rules.Queries.throughGaps;
 import io.kubepods.diagnosis.problems.Alert;
 import java.util.stream.Stream;
 
-/** The alerts about nodes and agents. */
+/** The alerting rules about nodes and agents, with the Go templates of their messages. */
 final class NodeAlerts {
     static final String NODE = "{{ or $labels.node $labels.instance }}";
     static final String CULPRIT = "{{- with $labels.culprit }} {{ . }} took the most unrequested memory.{{ end }}";
@@ -28,6 +28,7 @@ final class NodeAlerts {
         return new Rule(alert.ruleName(), query).dashboard(DashboardLinks.NODE + DashboardLinks.TIME_RANGE);
     }
 
+    /** Returns the lines that name up to three pods hit by the node's OOM, and their number if there are more. */
     private static String victims() {
         String pods = "max by (namespace, pod) (%s)"
                 .formatted(series(is(Alert.NODE_OOM_VICTIM) + ", cluster=%q, instance=%q", SHORT));

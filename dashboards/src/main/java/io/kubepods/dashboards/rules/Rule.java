@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An alerting rule. By default it is a warning that fires at once, and links to its section of the manual. */
+/** Builds one alerting rule. By default it is a warning that fires at once, and links to its section of the manual. */
 final class Rule {
-    private static final String PAGES = "https://github.com/kubepods/kubepods-exporter/blob/main/";
+    private static final String REPOSITORY_URL = "https://github.com/kubepods/kubepods-exporter/blob/main/";
 
     private final String name;
     private final String expression;
     private final Map<String, String> labels = new LinkedHashMap<>(Map.of("severity", "warning"));
     private String comment = "";
-    private String wait = "";
+    private String forLine = "";
     private String summary = "";
     private List<String> description = List.of();
     private String runbook;
@@ -32,8 +32,9 @@ final class Rule {
         return this;
     }
 
+    /** Lets the alert fire only after its query has had a result for this duration, such as 10m. */
     Rule after(String duration) {
-        wait = "  for: " + duration + "\n";
+        forLine = "  for: " + duration + "\n";
         return this;
     }
 
@@ -51,7 +52,7 @@ final class Rule {
         return this;
     }
 
-    /** YAML joins the lines with spaces. Empty ones are left out. */
+    /** Sets the description's template. YAML joins the lines with spaces. Empty lines are left out. */
     Rule description(String... lines) {
         description = Stream.of(lines)
                 .flatMap(String::lines)
@@ -70,8 +71,11 @@ final class Rule {
         return this;
     }
 
-    /** @param withDashboard only the chart knows Grafana's address */
+    /** Returns the rule as YAML. Pass true only for the chart, because only the chart knows Grafana's address. */
     String yaml(boolean withDashboard) {
+        String labelList = labels.entrySet().stream()
+                .map(label -> label.getKey() + ": " + label.getValue())
+                .collect(Collectors.joining(", "));
         String text = """
                 %s- alert: %s
                   expr: %s
@@ -85,13 +89,11 @@ final class Rule {
                         comment,
                         name,
                         expression.contains("\n") ? "|\n" + expression.indent(4).stripTrailing() : expression,
-                        wait,
-                        labels.entrySet().stream()
-                                .map(each -> each.getKey() + ": " + each.getValue())
-                                .collect(Collectors.joining(", ")),
+                        forLine,
+                        labelList,
                         summary.replace("'", "''"),
                         String.join("\n      ", description),
-                        PAGES + runbook);
+                        REPOSITORY_URL + runbook);
         String link = "    dashboard_url: '" + ChartMark.GRAFANA + dashboard + "'\n";
         return (withDashboard ? text + link : text).indent(2);
     }

@@ -3,7 +3,7 @@ package io.kubepods.dashboards.rules;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of deploy/rules/workloads.rules.yaml, and of its copy in the chart. */
+/** Writes the text of deploy/rules/workloads.rules.yaml, and of its copy in the chart. */
 final class RuleFile {
     private static final String HEADER = """
             # Alerts for any store that speaks PromQL, one for each workload and container. docs/runbooks.md describes each.
@@ -24,11 +24,12 @@ final class RuleFile {
     private RuleFile() {}
 
     static String yaml() {
-        return HEADER + ChartMark.fillWithDefaults(groups(false));
+        return HEADER + ChartMark.fillWithDefaults(groups(/* withDashboards= */ false));
     }
 
     static String yamlForChart() {
-        return "# The rules of deploy/rules/workloads.rules.yaml, with marks that _rules.tpl fills.\n" + groups(true);
+        return "# The rules of deploy/rules/workloads.rules.yaml, with marks that _rules.tpl fills.\n"
+                + groups(/* withDashboards= */ true);
     }
 
     private static String groups(boolean withDashboards) {

@@ -1,4 +1,11 @@
-/** Generates the alerting rules that read {@code kubepods_alert}. {@link AlertTable} has a row for each alert. */
+/**
+ * Generates the alerting rules that read {@code kubepods_alert}. {@link AlertTable} has a row for each alert.
+ *
+ * <h2>Terms</h2>
+ *
+ * <p>A <em>template</em> is a text in Go's template language, which the server fills when an alert fires. The
+ * <em>value to set</em> is the recommended request or limit. A <em>culprit</em> has taken what other pods wait for.
+ */
 @NullMarked
 package io.kubepods.dashboards.rules;
 
