@@ -15,23 +15,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cgroup with the numbers in its interface files, by file and key: {@code "memory.stat anon"}, {@code "memory.max"}. It has only the
- * files and keys that the agent reads. See Documentation/admin-guide/cgroup-v2.rst.
+ * One simulated cgroup with the numbers in its interface files. Each number is a <em>cell</em>, which is named by its
+ * file and key: {@code "memory.stat anon"}, {@code "memory.max"}. It has only the files and keys that the agent reads.
+ * See Documentation/admin-guide/cgroup-v2.rst.
  *
  * <p>Memory grows to the lowest limit of the cgroup and those above, and is reclaimed there.
  */
 final class DemoCgroup {
-    /** Written as {@code max}. */
+    /** The value for no limit, which is written as {@code max}. */
     static final long MAX = Long.MAX_VALUE;
 
-    static final long PAGE = 4_096;
+    static final long PAGE_BYTES = 4_096;
     /** Number of pages that the kernel reclaims at once (SWAP_CLUSTER_MAX). Each time it counts one {@code max} event. */
-    private static final long RECLAIM_BATCH = 32;
+    private static final long RECLAIM_BATCH_PAGES = 32;
 
-    private static final long STACK = 16_384;
-    private static final long SLAB = 78 * PAGE;
+    private static final long STACK_BYTES = 16_384;
+    private static final long SLAB_BYTES = 78 * PAGE_BYTES;
     /** CPUs charge up to 64 pages in advance, so memory.current is higher than the sum of memory.stat. */
-    private static final long CHARGED_AHEAD = 17 * PAGE;
+    private static final long CHARGED_AHEAD_BYTES = 17 * PAGE_BYTES;
 
     /** Amounts that the cgroup's processes use now, including those of descendants. */
     private static final List<String> AMOUNTS = cellNames("""
@@ -43,7 +44,7 @@ final class DemoCgroup {
         """);
 
     /** Events, times and settings that are 0 in a new cgroup. */
-    private static final List<String> ZERO = cellNames("""
+    private static final List<String> INITIALLY_ZERO = cellNames("""
         memory.stat workingset_refault_anon workingset_refault_file pgscan pgsteal pgfault pgmajfault
         memory.events low high max oom oom_kill oom_group_kill
         memory.events.local low high max oom oom_kill oom_group_kill
@@ -73,7 +74,7 @@ final class DemoCgroup {
     final List<DemoCgroup> children = new ArrayList<>();
     final List<DemoProcess> processes = new ArrayList<>();
 
-    /** The open files of each of its processes. */
+    /** The number of open files of each of its processes. */
     int openFiles = 24;
 
     private final Map<String, Cell> cells = new HashMap<>();
@@ -81,7 +82,7 @@ final class DemoCgroup {
 
     private static final class InterfaceFile {
         final List<Cell> cells = new ArrayList<>();
-        /** Null after a change. */
+        /** The cached content; null after a change. */
         @Nullable
         String text;
     }
@@ -90,21 +91,23 @@ final class DemoCgroup {
     private final class Cell {
         final InterfaceFile file;
         final String key;
-        final @Nullable Cell above;
+        final @Nullable Cell inParent;
         long value;
 
         Cell(String cellName) {
             String name = cellName.split(" ", -1)[0];
             key = cellName.substring(name.length()).strip();
-            above = parent == null ? null : parent.cell(cellName);
+            inParent = parent == null ? null : parent.cell(cellName);
             file = files.computeIfAbsent(name, _ -> new InterfaceFile());
             file.cells.add(this);
             file.text = null;
         }
 
-        void set(long to) {
-            file.text = to == value ? file.text : null;
-            value = to;
+        void set(long newValue) {
+            if (newValue != value) {
+                file.text = null;
+            }
+            value = newValue;
         }
     }
 
@@ -115,12 +118,12 @@ final class DemoCgroup {
             parent.children.add(this);
         }
         AMOUNTS.forEach(cellName -> set(cellName, 0));
-        ZERO.forEach(cellName -> set(cellName, 0));
+        INITIALLY_ZERO.forEach(cellName -> set(cellName, 0));
         UNLIMITED.forEach(cellName -> set(cellName, MAX));
         set("cpu.weight", 100);
     }
 
-    /** @param files one file in each line, followed by its keys */
+    /** Returns the names of the cells in a text with one file in each line, followed by its keys. */
     private static List<String> cellNames(String files) {
         List<String> names = new ArrayList<>();
         for (String line : files.lines().toList()) {
@@ -139,10 +142,10 @@ final class DemoCgroup {
     void limit(Quantities limits, Quantities requests, WeightFormula formula) {
         set("cpu.weight", formula.weight(Cpu.shares(requests.cpuMillis())));
         setLimit("cpu.max", Cpu.quota(limits.cpuMillis(), Cpu.DEFAULT_PERIOD));
-        setLimit("memory.max", Memory.wholePages(Math.max(0, limits.memoryBytes()), PAGE));
+        setLimit("memory.max", Memory.wholePages(Math.max(0, limits.memoryBytes()), PAGE_BYTES));
     }
 
-    /** @param limit 0 for none */
+    /** Sets a limit of this cgroup. 0 stands for no limit. */
     void setLimit(String file, long limit) {
         set(file, limit == 0 ? MAX : limit);
     }
@@ -161,27 +164,27 @@ final class DemoCgroup {
         cell(cellName).set(value);
     }
 
-    /** Sets an amount of this cgroup, which all cgroups above include. */
+    /** Sets an amount of this cgroup, and changes the cgroups above by the same difference. */
     void setAmount(String cellName, long value) {
         add(cellName, value - get(cellName));
     }
 
     /** Adds to a number of this cgroup alone. */
-    void addHere(String cellName, long delta) {
+    void addLocally(String cellName, long delta) {
         set(cellName, get(cellName) + delta);
     }
 
     /** Adds to a number of this cgroup and of all above. They keep it when this cgroup is removed. */
     void add(String cellName, long delta) {
-        for (Cell each = cell(cellName); each != null && delta != 0; each = each.above) {
+        for (Cell each = cell(cellName); each != null && delta != 0; each = each.inParent) {
             each.set(each.value + delta);
         }
     }
 
-    /** Adds to a key of memory.events. */
+    /** Adds to a key of memory.events here and above, and of memory.events.local here. */
     void addEvents(String key, long count) {
         add("memory.events " + key, count);
-        addHere("memory.events.local " + key, count);
+        addLocally("memory.events.local " + key, count);
     }
 
     void addCpu(long usec) {
@@ -205,33 +208,34 @@ final class DemoCgroup {
      * @param stalledUsec the time stopped by any quota, including its pod's
      */
     void addQuotaPeriod(long throttledUsec, long stalledUsec) {
-        addHere("cpu.stat nr_periods", 1);
-        addHere("cpu.stat nr_throttled", throttledUsec > 0 ? 1 : 0);
-        addHere("cpu.stat throttled_usec", throttledUsec);
-        addHere("cpu.stat.local throttled_usec", stalledUsec);
+        addLocally("cpu.stat nr_periods", 1);
+        addLocally("cpu.stat nr_throttled", throttledUsec > 0 ? 1 : 0);
+        addLocally("cpu.stat throttled_usec", throttledUsec);
+        addLocally("cpu.stat.local throttled_usec", stalledUsec);
     }
 
     /** Adds time in which some or all processes waited. Full pressure counts only for the container and its pod, because other pods kept running. */
     void addPressure(String file, long someUsec, long fullUsec) {
         add(file + " some", someUsec);
-        addHere(file + " full", fullUsec);
+        addLocally(file + " full", fullUsec);
         if (parent != null) {
-            parent.addHere(file + " full", fullUsec);
+            parent.addLocally(file + " full", fullUsec);
         }
     }
 
-    /** Starts the processes with this much anonymous memory and page cache, in bytes. */
-    void start(long anon, long cache) {
-        hold(anon, cache);
-        addDisk(cache, 0);
+    /** Charges the processes' first anonymous memory and page cache. The page cache counts as read from the disk. */
+    void start(long anonBytes, long cacheBytes) {
+        setMemory(anonBytes, cacheBytes);
+        addDisk(cacheBytes, 0);
     }
 
-    private void hold(long anon, long cache) {
-        add("memory.stat pgfault", Math.max(0, anon - get("memory.stat anon")) / PAGE);
+    /** Sets the anonymous memory and the page cache in bytes, and derives the other memory amounts and pids.current. */
+    private void setMemory(long anon, long cache) {
+        add("memory.stat pgfault", Math.max(0, anon - get("memory.stat anon")) / PAGE_BYTES);
         long threads = processes.stream().mapToLong(DemoProcess::threads).sum();
-        long stacks = threads * STACK;
-        long tables = wholePages(anon / 512.0) + 12 * PAGE * processes.size();
-        long kernel = stacks + tables + SLAB;
+        long stacks = threads * STACK_BYTES;
+        long tables = wholePages(anon / 512.0) + 12 * PAGE_BYTES * processes.size();
+        long kernel = stacks + tables + SLAB_BYTES;
         setAmount("pids.current", threads);
         setAmount("memory.stat anon", anon);
         setAmount("memory.stat active_anon", wholePages(anon * 0.1));
@@ -243,34 +247,34 @@ final class DemoCgroup {
         setAmount("memory.stat kernel", kernel);
         setAmount("memory.stat kernel_stack", stacks);
         setAmount("memory.stat pagetables", tables);
-        setAmount("memory.stat slab_unreclaimable", SLAB);
-        setAmount("memory.current", anon + cache + kernel + CHARGED_AHEAD);
+        setAmount("memory.stat slab_unreclaimable", SLAB_BYTES);
+        setAmount("memory.current", anon + cache + kernel + CHARGED_AHEAD_BYTES);
     }
 
-    void holdAnon(double bytes) {
-        hold(wholePages(bytes), get("memory.stat file"));
+    void setAnon(double bytes) {
+        setMemory(wholePages(bytes), get("memory.stat file"));
     }
 
-    /** Returns false if the memory does not fit. */
+    /** Adds anonymous memory. Returns false, and adds nothing, if the memory does not fit below the limits. */
     boolean growAnon(double bytes) {
-        boolean fits = bytes <= limiting().room();
+        boolean fits = bytes <= limiting().bytesUntilLimit();
         if (fits) {
-            holdAnon(get("memory.stat anon") + bytes);
+            setAnon(get("memory.stat anon") + bytes);
         }
         return fits;
     }
 
     /** Reads files. The page cache grows up to the limit, and is then reclaimed. */
     void readFiles(double bytes) {
-        long read = wholePages(bytes);
-        long grown = Math.min(read, limiting().room());
-        hold(get("memory.stat anon"), get("memory.stat file") + grown);
-        add("memory.stat pgfault", read / PAGE / 16);
-        add("memory.stat pgmajfault", read / PAGE / 256);
-        addPressure("io.pressure", read / 1500, read / 2000);
-        addDisk(read, 0);
-        if (grown < read) {
-            reclaim((read - grown) / PAGE, read / 1000);
+        long readBytes = wholePages(bytes);
+        long grownBytes = Math.min(readBytes, limiting().bytesUntilLimit());
+        setMemory(get("memory.stat anon"), get("memory.stat file") + grownBytes);
+        add("memory.stat pgfault", readBytes / PAGE_BYTES / 16);
+        add("memory.stat pgmajfault", readBytes / PAGE_BYTES / 256);
+        addPressure("io.pressure", readBytes / 1500, readBytes / 2000);
+        addDisk(readBytes, 0);
+        if (grownBytes < readBytes) {
+            reclaim((readBytes - grownBytes) / PAGE_BYTES, readBytes / 1000);
         }
     }
 
@@ -280,12 +284,12 @@ final class DemoCgroup {
         add("memory.stat pgsteal", pages);
         add("memory.stat workingset_refault_file", pages * 3 / 5);
         addPressure("memory.pressure", stallUsec, stallUsec * 7 / 10);
-        limiting().addEvents("max", Math.ceilDiv(pages, RECLAIM_BATCH));
+        limiting().addEvents("max", Math.ceilDiv(pages, RECLAIM_BATCH_PAGES));
     }
 
     /**
-     * Kills all processes, because memory.oom.group is 1. The kernel counts the first one twice: as the victim and as a member of the
-     * group. The page cache stays charged until the cgroup is removed.
+     * Counts the OOM kill of all processes, because memory.oom.group is 1. The kernel counts the first one twice: as
+     * the victim and as a member of the group. The page cache stays charged until the cgroup is removed.
      */
     void oomKill() {
         DemoCgroup limiting = limiting();
@@ -296,21 +300,22 @@ final class DemoCgroup {
         addPressure("memory.pressure", 90_000, 80_000);
     }
 
-    /** The cgroup whose limit is hit first: this one or one above. */
+    /** Returns the cgroup whose memory limit is hit first: this one or one above. */
     DemoCgroup limiting() {
-        DemoCgroup least = this;
+        DemoCgroup tightest = this;
         for (DemoCgroup each = this; each != null; each = each.parent) {
-            least = each.room() < least.room() ? each : least;
+            tightest = each.bytesUntilLimit() < tightest.bytesUntilLimit() ? each : tightest;
         }
-        return least;
+        return tightest;
     }
 
-    private long room() {
+    private long bytesUntilLimit() {
         return get("memory.max") - get("memory.current");
     }
 
+    /** Returns the bytes, rounded down to whole pages. */
     private static long wholePages(double bytes) {
-        return (long) bytes / PAGE * PAGE;
+        return (long) bytes / PAGE_BYTES * PAGE_BYTES;
     }
 
     void remove() {

@@ -9,7 +9,7 @@ import java.util.Random;
 final class DemoHost {
     static final String NAME = "demo-control-plane";
     static final int CPUS = 6;
-    static final long MEMORY = 8_148_520L * 1024;
+    static final long MEMORY_BYTES = 8_148_520L * 1024;
     static final int DISK_MAJOR = 259;
     static final String PARTITIONS = "major minor  #blocks  name\n\n 259        0   62914560 nvme0n1\n";
     private static final long SEED = 20_250_101;
@@ -20,7 +20,7 @@ final class DemoHost {
     long uptimeUsec = BOOT_TO_START_USEC;
     private int lastPid = 400;
     private final StringBuilder kernelLog = new StringBuilder();
-    private long logRecords = 1_000;
+    private long nextRecordId = 1_000;
 
     DemoHost(Instant startedAt) {
         bootedAt = startedAt.truncatedTo(ChronoUnit.SECONDS).minus(uptimeUsec, ChronoUnit.MICROS);
@@ -31,7 +31,7 @@ final class DemoHost {
         return uptimeUsec - BOOT_TO_START_USEC;
     }
 
-    /** A peak of load begins in the second and the 32nd second of each minute. */
+    /** Returns the periods of 100 ms since the last peak of load began. Peaks begin at 1 s, 31 s and so on. */
     long periodsSincePeak() {
         return Math.floorMod(elapsedUsec() - 1_000_000, 30_000_000) / Cpu.DEFAULT_PERIOD;
     }
@@ -40,7 +40,10 @@ final class DemoHost {
         return periodsSincePeak() >= 1 && periodsSincePeak() <= 4;
     }
 
-    /** The share of the full load that the first pods have now. It is 1 for two minutes around the first scrape, and swings every seven minutes. */
+    /**
+     * Returns the share of their full load that three example pods have now, from 0.68 to 1. It swings every seven
+     * minutes, and is 1 for two minutes around the first scrape, which comes after ten minutes.
+     */
     double load() {
         double secondsAfterFirstScrape = elapsedUsec() / 1e6 - 600;
         return Math.min(1, 0.88 + 0.2 * Math.cos(2 * Math.PI * secondsAfterFirstScrape / 420));
@@ -53,10 +56,10 @@ final class DemoHost {
 
     /** Writes each line to the kernel log, in the format of /dev/kmsg. */
     void log(String lines) {
-        lines.lines().forEach(line -> kernelLog.append("6,%d,%d,-;%s\n".formatted(logRecords++, uptimeUsec, line)));
+        lines.lines().forEach(line -> kernelLog.append("6,%d,%d,-;%s\n".formatted(nextRecordId++, uptimeUsec, line)));
     }
 
-    /** Returns the records since the last call. */
+    /** Returns the kernel log's records since the last call. */
     String takeLog() {
         String records = kernelLog.toString();
         kernelLog.setLength(0);
@@ -68,7 +71,7 @@ final class DemoHost {
         return lastPid;
     }
 
-    String hex(int digits) {
+    String randomHex(int digits) {
         StringBuilder hex = new StringBuilder(digits);
         while (hex.length() < digits) {
             hex.append(Character.forDigit(random.nextInt(16), 16));

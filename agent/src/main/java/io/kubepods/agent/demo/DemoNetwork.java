@@ -2,7 +2,7 @@ package io.kubepods.agent.demo;
 
 import java.util.Map;
 
-/** The network of a pod: eth0, and connections with steady traffic. */
+/** The simulated network of a pod or of the node: eth0, and connections with steady traffic. */
 final class DemoNetwork {
     private static final int REQUEST_BYTES = 640;
     private static final int RESPONSE_BYTES = 2_900;
@@ -18,10 +18,11 @@ final class DemoNetwork {
         this.requestsPerPeriod = requestsPerPeriod;
     }
 
-    /** @param stalledUsec for how long the pod was throttled in this period of the CPU quota */
+    /** Simulates one period of the CPU quota, in which the pod was throttled for this long. */
     void advance(long stalledUsec) {
         requests += requestsPerPeriod;
-        refused += stalledUsec > SLOW_USEC && requests % 50 == 0 ? 1 : 0;
+        boolean refusesConnection = stalledUsec > SLOW_USEC && requests % 50 == 0;
+        refused += refusesConnection ? 1 : 0;
     }
 
     /** Returns the content of the files in /proc/PID/net that the agent reads. See net/core/net-procfs.c and net/ipv4/proc.c. */

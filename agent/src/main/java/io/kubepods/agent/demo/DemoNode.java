@@ -33,9 +33,10 @@ import org.slf4j.LoggerFactory;
  * <p>Only {@link #close} may be called by another thread. Do not read the files while {@link #step} runs.
  */
 public final class DemoNode implements AutoCloseable {
-    /** Its name in the API. */
+    /** The node's name in the API. */
     public static final String NAME = DemoHost.NAME;
 
+    /** The containers that the demo presents as examples. */
     public static final List<Example> TOUR = List.of(
             new Example("suggest", "A low throttle ratio, but a long delay"),
             new Example("auth", "A high ratio, but short pauses, so no alert"),
@@ -51,12 +52,12 @@ public final class DemoNode implements AutoCloseable {
     private final Instant createdAt;
     private final DemoCgroup root = new DemoCgroup(null, "");
     private final DemoCgroup burstable;
-    private final List<DemoCgroup> units = new ArrayList<>();
+    private final List<DemoCgroup> systemdUnits = new ArrayList<>();
     private final List<DemoPod> pods = new ArrayList<>();
     private final DemoNetwork network = new DemoNetwork(40);
-    /** The content of each file by directory and name. */
+    /** The content of each file as it was last written, by directory and name. */
     private Map<Path, Map<String, String>> written = Map.of();
-    /** The rest of the last step, shorter than a period. */
+    /** The time that is not simulated yet, because it is shorter than a period. */
     private long pendingUsec;
 
     private boolean isClosed;
@@ -112,21 +113,21 @@ public final class DemoNode implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        boolean changed = false;
+        boolean hasNewStatus = false;
         pendingUsec += elapsed.toNanos() / 1000;
         for (; pendingUsec >= Cpu.DEFAULT_PERIOD; pendingUsec -= Cpu.DEFAULT_PERIOD) {
             host.uptimeUsec += Cpu.DEFAULT_PERIOD;
-            network.advance(0);
+            network.advance(/* stalledUsec= */ 0);
             for (DemoPod pod : pods) {
-                changed |= pod.advance();
+                hasNewStatus |= pod.advance();
             }
-            units.forEach(unit -> unit.addCpu(200 + host.random.nextInt(2_000)));
+            systemdUnits.forEach(unit -> unit.addCpu(200 + host.random.nextInt(2_000)));
         }
-        if (changed) {
+        if (hasNewStatus) {
             updateBurstableWeight();
         }
         writeFiles();
-        if (changed) {
+        if (hasNewStatus) {
             writePods();
         }
     }
@@ -135,9 +136,9 @@ public final class DemoNode implements AutoCloseable {
     private void writeFiles() throws IOException {
         Map<Path, Map<String, String>> directories = new HashMap<>();
         addFiles(root, directories);
-        long available = DemoHost.MEMORY - root.get("memory.current") + root.get("memory.stat file") / 2;
+        long availableBytes = DemoHost.MEMORY_BYTES - root.get("memory.current") + root.get("memory.stat file") / 2;
         String meminfo = "MemTotal: %d kB\nMemAvailable: %d kB\nSwapTotal: 0 kB\n"
-                .formatted(DemoHost.MEMORY >> 10, available >> 10);
+                .formatted(DemoHost.MEMORY_BYTES >> 10, availableBytes >> 10);
         String vmstat = "oom_kill " + root.get("memory.events oom_kill") + "\n";
         directories.put(procfs(), Map.of("meminfo", meminfo, "partitions", DemoHost.PARTITIONS, "vmstat", vmstat));
         directories.put(procfs().resolve("sys/kernel"), Map.of("osrelease", "6.12.117+deb12-cloud-amd64\n"));
@@ -147,7 +148,7 @@ public final class DemoNode implements AutoCloseable {
         Files.writeString(kmsg(), host.takeLog(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    /** Writes changed files, and deletes the directories that are missing now. */
+    /** Writes the changed files, and deletes the directories that were written before, but are not in the map. */
     private void write(Map<Path, Map<String, String>> directories) throws IOException {
         for (Map.Entry<Path, Map<String, String>> directory : directories.entrySet()) {
             Map<String, String> before = written.getOrDefault(directory.getKey(), Map.of());
@@ -171,7 +172,7 @@ public final class DemoNode implements AutoCloseable {
         written = directories;
     }
 
-    /** ext4 would write a file to the disk each time that it is truncated to nothing (auto_da_alloc). */
+    /** Overwrites a file in place. ext4 would write it to the disk after each truncation to nothing (auto_da_alloc). */
     private static void overwrite(Path path, String content, String before) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
             file.writeBytes(content);
@@ -190,12 +191,12 @@ public final class DemoNode implements AutoCloseable {
     }
 
     private void writePods() throws IOException {
-        Path written = directory.resolve("pods.json.new");
-        Files.writeString(written, DemoPodList.json(pods, createdAt));
-        Files.move(written, podsFile(), StandardCopyOption.ATOMIC_MOVE);
+        Path newFile = directory.resolve("pods.json.new");
+        Files.writeString(newFile, DemoPodList.json(pods, createdAt));
+        Files.move(newFile, podsFile(), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Also creates the system's cgroups. kind's kubelet runs with --cgroup-root=/kubelet and without reservations. */
+    /** Creates kubepods and the system's cgroups. kind's kubelet has --cgroup-root=/kubelet and no reservations. */
     private DemoCgroup createKubepods() {
         createUnit(root, "init.scope", "systemd", 9);
         createUnit(new DemoCgroup(root, "system.slice"), "containerd.service", "containerd", 58);
@@ -203,9 +204,9 @@ public final class DemoNode implements AutoCloseable {
         createUnit(kubelet, "kubelet.service", "kubelet", 64);
 
         DemoCgroup kubepods = new DemoCgroup(kubelet, "kubelet-kubepods.slice");
-        Quantities all = new Quantities(DemoHost.CPUS * 1_000L, DemoHost.MEMORY);
-        kubepods.limit(Quantities.NONE, all, WeightFormula.LINEAR);
-        kubepods.set("memory.max", DemoHost.MEMORY);
+        Quantities capacity = new Quantities(DemoHost.CPUS * 1_000L, DemoHost.MEMORY_BYTES);
+        kubepods.limit(Quantities.NONE, capacity, WeightFormula.LINEAR);
+        kubepods.set("memory.max", DemoHost.MEMORY_BYTES);
         kubepods.set("pids.max", 62_112);
         return kubepods;
     }
@@ -224,20 +225,20 @@ public final class DemoNode implements AutoCloseable {
         updateBurstableWeight();
     }
 
-    /** Like the kubelet, counts only the pods that have not ended. */
+    /** Sets the Burstable slice's CPU weight from its pods' requests. Like the kubelet, it skips terminated pods. */
     private void updateBurstableWeight() {
-        long millis = pods.stream()
+        long requestMillis = pods.stream()
                 .filter(pod -> pod.disruption() == null && QosClass.of(pod.spec) == QosClass.BURSTABLE)
                 .mapToLong(pod -> PodResources.of(pod.spec).requests().cpuMillis())
                 .sum();
-        burstable.limit(Quantities.NONE, new Quantities(millis, 0), WeightFormula.LINEAR);
+        burstable.limit(Quantities.NONE, new Quantities(requestMillis, 0), WeightFormula.LINEAR);
     }
 
     private void createUnit(DemoCgroup slice, String name, String command, long anonMi) {
         DemoCgroup unit = new DemoCgroup(slice, name);
         unit.processes.add(new DemoProcess(command, host.nextPid(), 0, 1, 8, -999));
         unit.start(anonMi << 20, anonMi << 21);
-        units.add(unit);
+        systemdUnits.add(unit);
     }
 
     private static void delete(Path directory) throws IOException {

@@ -13,25 +13,25 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A pod: its slice, its containers and its sandbox (pause) container. */
+/** A simulated pod: its slice (cgroup), its containers and its sandbox (pause) container. */
 final class DemoPod {
-    final DemoPodSpec meta;
+    final DemoPodSpec demoSpec;
     final PodSpec spec;
     final String uid;
-    /** The uid that the kubelet uses for a static pod. Its mirror pod in the API has another one. */
+    /** The kubelet's uid of a static pod, whose mirror pod in the API has another one; null for other pods. */
     final @Nullable String configHash;
 
     final List<DemoContainer> containers = new ArrayList<>();
     private final DemoCgroup slice;
-    /** Null for a static pod, which uses the node's. */
+    /** The pod's network; null for a static pod, which uses the node's. */
     private final @Nullable DemoNetwork network;
 
-    /** @param parent the cgroup of its QoS class */
-    DemoPod(DemoPodSpec meta, DemoHost host, DemoCgroup parent) {
-        this.meta = meta;
-        spec = meta.spec();
-        uid = UUID.nameUUIDFromBytes(host.hex(16).getBytes(US_ASCII)).toString();
-        configHash = meta.isStatic() ? host.hex(32) : null;
+    /** Creates the pod's cgroups below {@code parent}, which is the cgroup of its QoS class. */
+    DemoPod(DemoPodSpec demoSpec, DemoHost host, DemoCgroup parent) {
+        this.demoSpec = demoSpec;
+        spec = demoSpec.spec();
+        uid = UUID.nameUUIDFromBytes(host.randomHex(16).getBytes(US_ASCII)).toString();
+        configHash = demoSpec.isStatic() ? host.randomHex(32) : null;
         String prefix = parent.path.substring(parent.path.lastIndexOf('/') + 1).replace(".slice", "-pod");
         String id = configHash == null ? uid.replace('-', '_') : configHash;
         slice = new DemoCgroup(parent, prefix + id + ".slice");
@@ -42,11 +42,12 @@ final class DemoPod {
             slice.set("memory.high", slice.get("memory.max") / 2); // MemoryQoS of kubelet 1.37 sets it for pods
         }
         int shimPid = host.nextPid();
-        new DemoContainer(DemoPodSpec.SANDBOX, host, slice, shimPid, OomScoreAdj.SANDBOX, meta.age());
-        network = meta.isStatic() ? null : new DemoNetwork(meta.name().length() % 5 + 1);
-        for (DemoPodSpec.Container container : meta.containers()) {
-            int oomScoreAdj = OomScoreAdj.of(spec, container.spec(), DemoHost.MEMORY);
-            containers.add(new DemoContainer(container, host, slice, shimPid, oomScoreAdj, meta.age()));
+        // The sandbox only sleeps. Its constructor adds its cgroup to the slice.
+        new DemoContainer(DemoPodSpec.SANDBOX, host, slice, shimPid, OomScoreAdj.SANDBOX, demoSpec.age());
+        network = demoSpec.isStatic() ? null : new DemoNetwork(demoSpec.name().length() % 5 + 1);
+        for (DemoPodSpec.Container container : demoSpec.containers()) {
+            int oomScoreAdj = OomScoreAdj.of(spec, container.spec(), DemoHost.MEMORY_BYTES);
+            containers.add(new DemoContainer(container, host, slice, shimPid, oomScoreAdj, demoSpec.age()));
         }
     }
 
@@ -61,30 +62,30 @@ final class DemoPod {
             slice.remove();
             return false;
         }
-        long quota = slice.get("cpu.max");
-        boolean isShared = spec.resources() != null;
-        boolean changed = false;
-        long stalled = 0;
+        long quotaUsec = slice.get("cpu.max");
+        boolean hasPodResources = spec.resources() != null;
+        boolean hasNewStatus = false;
+        long stalledUsec = 0;
         for (DemoContainer container : containers) {
-            changed |= container.advance();
-            stalled += container.useCpu(isShared ? quota / containers.size() : DemoCgroup.MAX);
+            hasNewStatus |= container.advance();
+            stalledUsec += container.useCpu(hasPodResources ? quotaUsec / containers.size() : DemoCgroup.MAX);
         }
-        if (quota != DemoCgroup.MAX) {
-            long throttled = isShared || containers.size() == 1 ? stalled : 0;
-            slice.addQuotaPeriod(throttled, throttled);
+        if (quotaUsec != DemoCgroup.MAX) {
+            long throttledUsec = hasPodResources || containers.size() == 1 ? stalledUsec : 0;
+            slice.addQuotaPeriod(throttledUsec, throttledUsec);
         }
         if (network != null) {
-            network.advance(stalled);
+            network.advance(stalledUsec);
         }
-        return changed;
+        return hasNewStatus;
     }
 
-    /** Null unless Kubernetes has stopped the pod. */
+    /** Returns why Kubernetes has stopped the pod, as by an eviction; null if it has not. */
     DemoPodSpec.@Nullable Ending disruption() {
         DemoContainer first = containers.getFirst();
-        return first.ending == null || first.ending.disruption().isEmpty() || first.run.finishedAt() == null
-                ? null
-                : first.ending;
+        boolean isStoppedByKubernetes =
+                first.ending != null && !first.ending.disruption().isEmpty() && first.run.finishedAt() != null;
+        return isStoppedByKubernetes ? first.ending : null;
     }
 
     /** Adds the files of the pod's network, which are those of its sandbox's process. */

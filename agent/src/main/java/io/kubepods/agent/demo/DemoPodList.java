@@ -2,6 +2,7 @@ package io.kubepods.agent.demo;
 
 import static java.util.stream.Collectors.joining;
 
+import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.PodPriority;
 import io.kubepods.model.kubelet.QosClass;
 import io.kubepods.model.kubelet.QuantityText;
@@ -14,10 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The node and its pods as {@code kubectl get} prints them in JSON, with only the fields that the agent reads. */
+/** Writes the node and its pods as {@code kubectl get} prints them in JSON, with only the fields the agent reads. */
 final class DemoPodList {
-    /** The kubelet's default: memory.available below 100Mi. */
-    private static final long EVICTION_THRESHOLD = 100L << 20;
+    /** The kubelet's default threshold for evictions: memory.available below 100Mi. */
+    private static final long EVICTION_BYTES = 100L << 20;
 
     private static final String NODE = """
         {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s"}, "status": {
@@ -61,14 +62,14 @@ final class DemoPodList {
         , "env": [{"name": "NODE_OPTIONS", "value": "--max-old-space-size=128"}]\
         """;
 
-    /** These containers never catch up. A port shows that clients wait for them. */
+    /** The containers that get a port. They never catch up, and a port shows that clients wait for them. */
     private static final Set<String> WITH_PORT = Set.of("cart", "quotes");
 
     private DemoPodList() {}
 
     static String json(List<DemoPod> pods, Instant createdAt) {
-        String node =
-                NODE.formatted(DemoHost.NAME, DemoHost.CPUS, DemoHost.MEMORY - EVICTION_THRESHOLD, DemoHost.MEMORY);
+        long allocatableBytes = DemoHost.MEMORY_BYTES - EVICTION_BYTES;
+        String node = NODE.formatted(DemoHost.NAME, DemoHost.CPUS, allocatableBytes, DemoHost.MEMORY_BYTES);
         return Stream.concat(Stream.of(node), pods.stream().map(pod -> pod(pod, createdAt)))
                 .collect(joining(",\n", "{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [\n", "]}\n"));
     }
@@ -76,49 +77,49 @@ final class DemoPodList {
     private static String pod(DemoPod pod, Instant createdAt) {
         PodPriority priority = pod.spec.priority();
         return POD.formatted(
-                pod.meta.namespace(),
-                pod.meta.name(),
+                pod.demoSpec.namespace(),
+                pod.demoSpec.name(),
                 pod.uid,
-                createdAt.minus(pod.meta.age()),
-                pod.configHash == null ? accepted(pod) : MIRROR.formatted(pod.configHash),
-                pod.configHash == null ? owner(pod.meta.name()) + deletion(pod) : "",
+                createdAt.minus(pod.demoSpec.age()),
+                pod.configHash == null ? acceptAnnotation(pod) : MIRROR.formatted(pod.configHash),
+                pod.configHash == null ? owner(pod.demoSpec.name()) + deletionField(pod) : "",
                 DemoHost.NAME,
                 priority.value(),
                 priority.className(),
                 pod.spec.resources() == null ? "" : ", " + resources(pod.spec.resources()),
-                each(pod, false, DemoPodList::container),
-                each(pod, true, DemoPodList::container),
+                joined(pod, /* sidecars= */ false, DemoPodList::container),
+                joined(pod, /* sidecars= */ true, DemoPodList::container),
                 phase(pod),
                 QosClass.of(pod.spec).apiName(),
-                each(pod, false, DemoPodList::status),
-                each(pod, true, DemoPodList::status));
+                joined(pod, /* sidecars= */ false, DemoPodList::status),
+                joined(pod, /* sidecars= */ true, DemoPodList::status));
     }
 
-    /** A database is meant to wait for its disk. */
-    private static String accepted(DemoPod pod) {
+    /** Returns the annotation that accepts io_wait for the database, which is meant to wait for its disk; else "". */
+    private static String acceptAnnotation(DemoPod pod) {
         boolean isDatabase = pod.containers.getFirst().spec.workload() == DemoPodSpec.Workload.CACHE;
         return isDatabase ? "\"kubepods-exporter/accept\": \"io_wait\"" : "";
     }
 
-    /** The kubelet leaves an evicted pod in the API. */
-    private static String deletion(DemoPod pod) {
-        DemoPodSpec.Ending end = pod.disruption();
-        return end == null || end.disruption().equals("Evicted")
+    /** Returns the deletionTimestamp of a stopped pod, or "". The kubelet leaves a pod that it evicts in the API. */
+    private static String deletionField(DemoPod pod) {
+        DemoPodSpec.Ending ending = pod.disruption();
+        return ending == null || ending.disruption().equals("Evicted")
                 ? ""
                 : ", \"deletionTimestamp\": \"%s\""
                         .formatted(pod.containers.getFirst().run.finishedAt());
     }
 
     private static String phase(DemoPod pod) {
-        DemoPodSpec.Ending end = pod.disruption();
-        if (end == null) {
+        DemoPodSpec.Ending ending = pod.disruption();
+        if (ending == null) {
             return "\"phase\": \"Running\"";
         }
-        boolean isEvicted = end.disruption().equals("Evicted");
+        boolean isEvicted = ending.disruption().equals("Evicted");
         return DISRUPTED.formatted(
                 isEvicted ? "Evicted" : "",
-                end.message(),
-                isEvicted ? "TerminationByKubelet" : end.disruption(),
+                ending.message(),
+                isEvicted ? "TerminationByKubelet" : ending.disruption(),
                 pod.containers.getFirst().run.finishedAt());
     }
 
@@ -132,7 +133,8 @@ final class DemoPodList {
         return OWNER.formatted(app, hash, isStateful ? "StatefulSet" : "ReplicaSet", controller);
     }
 
-    private static String each(DemoPod pod, boolean sidecars, Function<DemoContainer, String> part) {
+    /** Returns the JSON of either the sidecars or the other containers, separated by commas. */
+    private static String joined(DemoPod pod, boolean sidecars, Function<DemoContainer, String> part) {
         return pod.containers.stream()
                 .filter(container -> container.spec.spec().sidecar() == sidecars)
                 .map(part)
@@ -140,16 +142,15 @@ final class DemoPodList {
     }
 
     private static String container(DemoContainer container) {
+        ContainerSpec spec = container.spec.spec();
         return "{\"name\": \"%1$s\", \"image\": \"registry.example/%1$s:1.4.2\", %2$s%3$s%4$s%5$s%6$s}"
                 .formatted(
-                        container.spec.spec().name(),
-                        resources(container.spec.spec().resources()),
-                        container.spec.spec().sidecar() ? ", \"restartPolicy\": \"Always\"" : "",
+                        spec.name(),
+                        resources(spec.resources()),
+                        spec.sidecar() ? ", \"restartPolicy\": \"Always\"" : "",
                         container.spec.workload() == DemoPodSpec.Workload.SPIN ? ", \"livenessProbe\": {}" : "",
-                        container.spec.spec().name().equals("webhook") ? OVERSIZED_HEAP : "",
-                        WITH_PORT.contains(container.spec.spec().name())
-                                ? ", \"ports\": [{\"containerPort\": 8080}]"
-                                : "");
+                        spec.name().equals("webhook") ? OVERSIZED_HEAP : "",
+                        WITH_PORT.contains(spec.name()) ? ", \"ports\": [{\"containerPort\": 8080}]" : "");
     }
 
     private static String resources(Resources resources) {
@@ -179,10 +180,18 @@ final class DemoPodList {
     }
 
     private static String state(DemoContainer.Run run, DemoPodSpec.@Nullable Ending ending) {
-        int code = ending == null ? 137 : ending.exitCode();
-        String reason = ending == null ? "OOMKilled" : code == 0 ? "Completed" : code == 255 ? "Unknown" : "Error";
+        int exitCode = ending == null ? 137 : ending.exitCode();
+        String reason = ending == null ? "OOMKilled" : reasonOf(exitCode);
         return run.finishedAt() == null
                 ? "\"running\": {\"startedAt\": \"%s\"}".formatted(run.startedAt())
-                : TERMINATED.formatted(run.id(), code, reason, run.startedAt(), run.finishedAt());
+                : TERMINATED.formatted(run.id(), exitCode, reason, run.startedAt(), run.finishedAt());
+    }
+
+    private static String reasonOf(int exitCode) {
+        return switch (exitCode) {
+            case 0 -> "Completed";
+            case 255 -> "Unknown";
+            default -> "Error";
+        };
     }
 }

@@ -3,7 +3,7 @@ package io.kubepods.agent.demo;
 import java.util.Map;
 
 /**
- * A process.
+ * A simulated process.
  *
  * @param namespacePid its pid inside the container; 0 for a process of the node
  */
@@ -36,8 +36,8 @@ record DemoProcess(String name, int pid, int namespacePid, int parentPid, int th
                 " ".repeat(cgroup.openFiles)); // a directory in Linux, whose size is the number of open files
     }
 
-    /** From 0 to about 2000, as computed in fs/proc/base.c. */
+    /** Returns the oom_score, from 0 to about 2000, as fs/proc/base.c computes it. The RSS is in bytes. */
     private long oomScore(long rss) {
-        return (1000 + oomScoreAdj + rss * 1000 / DemoHost.MEMORY) * 2 / 3;
+        return (1000 + oomScoreAdj + rss * 1000 / DemoHost.MEMORY_BYTES) * 2 / 3;
     }
 }
