@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A generated file in the repository. {@code ./mvnw verify -Dgolden.update} rewrites all of them. */
+/** Checks that a generated file in git is current. {@code ./mvnw verify -Dgolden.update} rewrites all such files. */
 public final class GoldenFile {
     public static final boolean UPDATE = Boolean.getBoolean("golden.update");
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
  */
 public final class InMemory implements TempDirFactory {
     private static final Path TMPFS = Path.of("/dev/shm");
-    private static final long ROOM = 1 << 30;
+    private static final long MIN_FREE_BYTES = 1 << 30;
 
     @Override
     public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension) throws IOException {
@@ -21,10 +21,10 @@ public final class InMemory implements TempDirFactory {
     }
 
     public static Path directory() throws IOException {
-        return hasRoom() ? Files.createTempDirectory(TMPFS, "junit") : Files.createTempDirectory("junit");
+        return hasTmpfsSpace() ? Files.createTempDirectory(TMPFS, "junit") : Files.createTempDirectory("junit");
     }
 
-    private static boolean hasRoom() throws IOException {
-        return Files.isWritable(TMPFS) && Files.getFileStore(TMPFS).getUsableSpace() >= ROOM;
+    private static boolean hasTmpfsSpace() throws IOException {
+        return Files.isWritable(TMPFS) && Files.getFileStore(TMPFS).getUsableSpace() >= MIN_FREE_BYTES;
     }
 }

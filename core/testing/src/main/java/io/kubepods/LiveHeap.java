@@ -4,9 +4,9 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 
-/** Measures the objects that are still reachable. */
+/** Measures the size of the objects on the heap that are still reachable. */
 public final class LiveHeap {
-    /** The serial collector leaves up to 5 % of garbage, except in one of this many runs. */
+    /** The number of collections to run. The serial collector leaves up to 5 % of garbage in all but one of them. */
     private static final int COLLECTIONS =
             Integer.parseInt(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                     .getVMOption("MarkSweepAlwaysCompactCount")
@@ -15,16 +15,16 @@ public final class LiveHeap {
     private LiveHeap() {}
 
     public static long bytes() {
-        long least = Long.MAX_VALUE;
+        long minBytes = Long.MAX_VALUE;
         for (int i = 0; i < COLLECTIONS; i++) {
             System.gc();
-            least = Math.min(least, afterLastCollection());
+            minBytes = Math.min(minBytes, bytesAfterLastCollection());
         }
-        return least;
+        return minBytes;
     }
 
-    /** The current usage would include the buffers that threads have reserved since, which can have megabytes. */
-    private static long afterLastCollection() {
+    /** Returns the heap's use after the last collection. The current use may include megabytes of thread buffers. */
+    private static long bytesAfterLastCollection() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
                 .mapToLong(pool -> pool.getCollectionUsage().getUsed())

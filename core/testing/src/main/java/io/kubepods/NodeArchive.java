@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A tree of files as one text. {@code agent/src/test/nodes/archive} runs this class as a program.
+ * Packs a tree of files into one text, and unpacks it. {@code agent/src/test/nodes/archive} runs it as a program.
  *
  * <pre>{@code
  * == /proc/7
@@ -31,7 +31,7 @@ public final class NodeArchive {
     private static final String FILE = "-- ";
     private static final String LINK = " -> ";
     private static final String NO_NEWLINE = "\n\\ No newline at end of file\n";
-    private static final Pattern ENTRY = Pattern.compile("(?md)^(?=" + DIRECTORY + "|" + FILE + ")");
+    private static final Pattern ENTRY_START = Pattern.compile("(?md)^(?=" + DIRECTORY + "|" + FILE + ")");
 
     private NodeArchive() {}
 
@@ -46,11 +46,11 @@ public final class NodeArchive {
         }
     }
 
-    /** Overwrites no file. */
+    /** Creates the archive's files below the root. Fails if one of them exists. */
     public static void unpack(Path archive, Path root) throws IOException {
         RisingInodes inodes = new RisingInodes(root);
         Path directory = root;
-        for (String entry : ENTRY.split(Files.readString(archive, ISO_8859_1), -1)) {
+        for (String entry : ENTRY_START.split(Files.readString(archive, ISO_8859_1), -1)) {
             String header = entry.lines().findFirst().orElse("");
             if (header.startsWith(DIRECTORY)) {
                 directory = inodes.create(root.resolve(header.substring(DIRECTORY.length())));
@@ -76,26 +76,26 @@ public final class NodeArchive {
 
     private static void append(Path root, Path directory, StringBuilder text) throws IOException {
         text.append(DIRECTORY + root.relativize(directory) + "\n");
-        List<Path> below = new ArrayList<>();
+        List<Path> subdirectories = new ArrayList<>();
         try (Stream<Path> paths = Files.list(directory)) {
             for (Path path : paths.sorted().toList()) {
                 if (Files.isSymbolicLink(path)) {
                     text.append(FILE + path.getFileName() + LINK + Files.readSymbolicLink(path) + "\n");
                 } else if (Files.isDirectory(path)) {
-                    below.add(path);
+                    subdirectories.add(path);
                 } else {
                     text.append(FILE + path.getFileName() + "\n" + content(path));
                 }
             }
         }
-        for (Path path : below) {
+        for (Path path : subdirectories) {
             append(root, path, text);
         }
     }
 
     private static String content(Path file) throws IOException {
         String text = Files.readString(file, ISO_8859_1);
-        if (ENTRY.matcher(text).find() || text.contains(NO_NEWLINE.strip())) {
+        if (ENTRY_START.matcher(text).find() || text.contains(NO_NEWLINE.strip())) {
             throw new IOException(file + " has a line that an archive uses as a marker");
         }
         return text.isEmpty() || text.endsWith("\n") ? text : text + NO_NEWLINE;

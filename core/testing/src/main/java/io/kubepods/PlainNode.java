@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 public class PlainNode {
     public static final String KUBEPODS = "kubepods.slice";
     public static final String BURSTABLE = KUBEPODS + "/kubepods-burstable.slice";
-    private static final String USED_A_MICROSECOND = "usage_usec 1\nuser_usec 1\nsystem_usec 0\n";
-    private static final String USED_A_SECOND = "usage_usec 1000000\nuser_usec 600000\nsystem_usec 400000\n";
+    private static final String CPU_STAT_OF_A_MICROSECOND = "usage_usec 1\nuser_usec 1\nsystem_usec 0\n";
+    private static final String CPU_STAT_OF_A_SECOND = "usage_usec 1000000\nuser_usec 600000\nsystem_usec 400000\n";
 
     /** The counters of memory.events. */
     public enum Event {
@@ -49,18 +49,18 @@ public class PlainNode {
     private final RisingInodes inodes;
     private final Map<String, EventCounts> events = new HashMap<>();
 
-    /** A node without cgroups and processes. */
+    /** Creates a node without cgroups and processes. */
     public PlainNode(Path root) {
         this.root = root;
         cgroupfs = root.resolve("sys/fs/cgroup");
         procfs = root.resolve("proc");
         kmsg = root.resolve("kmsg");
         inodes = new RisingInodes(root);
-        make(cgroupfs);
-        make(procfs);
+        createDirectories(cgroupfs);
+        createDirectories(procfs);
     }
 
-    /** A node with controllers, a first process and the kubelet's slices, but without pods. */
+    /** Creates a node with controllers, a first process and the kubelet's slices, but without pods. */
     public static PlainNode withKubepods(Path root) {
         PlainNode node = new PlainNode(root);
         node.addKubepods();
@@ -68,15 +68,15 @@ public class PlainNode {
     }
 
     final void addKubepods() {
-        make(procfs.resolve("1"));
+        createDirectories(procfs.resolve("1"));
         write("", "cgroup.controllers", "cpuset cpu io memory hugetlb pids rdma misc\n");
-        cgroup(BURSTABLE, USED_A_SECOND);
+        cgroup(BURSTABLE, CPU_STAT_OF_A_SECOND);
     }
 
     /** Writes the id of the current boot, which a state file needs. */
     public void bootId(String id) {
         Path random = procfs.resolve("sys/kernel/random");
-        make(random);
+        createDirectories(random);
         write(random.resolve("boot_id"), id + "\n");
     }
 
@@ -99,12 +99,12 @@ public class PlainNode {
         Files.move(written, root.resolve("pods.json"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Returns a new container id. */
+    /** Returns the container id that belongs to this number. */
     public static String id(int number) {
         return hex(number) + "c".repeat(52);
     }
 
-    /** Returns a new pod uid, with dashes. */
+    /** Returns the pod uid that belongs to this number, with dashes. */
     public static String uid(int number) {
         return "0a1b2c3d-4e5f-4071-8293-" + hex(number);
     }
@@ -133,25 +133,25 @@ public class PlainNode {
 
     /** Creates a container, and its pod if necessary. Each has used one second of CPU time. */
     public void add(String uid, String id) {
-        cgroup(containerPath(uid, id), USED_A_SECOND);
+        cgroup(containerPath(uid, id), CPU_STAT_OF_A_SECOND);
     }
 
     /** Creates a cgroup and its parents, with the two files that every cgroup has. */
     public Path cgroup(String path) {
-        return cgroup(path, USED_A_MICROSECOND);
+        return cgroup(path, CPU_STAT_OF_A_MICROSECOND);
     }
 
     private Path cgroup(String path, String cpuStat) {
-        Path at = cgroupfs;
+        Path current = cgroupfs;
         for (String name : List.of(path.split("/", -1))) {
-            at = at.resolve(name);
-            if (!Files.isDirectory(at)) {
-                makeCgroup(at);
-                write(at.resolve("cgroup.procs"), "");
-                write(at.resolve("cpu.stat"), cpuStat);
+            current = current.resolve(name);
+            if (!Files.isDirectory(current)) {
+                makeCgroup(current);
+                write(current.resolve("cgroup.procs"), "");
+                write(current.resolve("cpu.stat"), cpuStat);
             }
         }
-        return at;
+        return current;
     }
 
     private void makeCgroup(Path directory) {
@@ -178,7 +178,7 @@ public class PlainNode {
 
     /** The text of cpu.stat with a quota. Three fifths of the usage are user time. */
     public static String cpuStat(long usageMicros, long periods, long throttled, long throttledMicros) {
-        // Long stories call this for each pod and second, and String.format would take longer than the agent's tick.
+        // Long tests call this for each pod and second, and String.format would take longer than the agent's tick.
         return "usage_usec " + usageMicros
                 + "\nuser_usec " + usageMicros * 3 / 5
                 + "\nsystem_usec " + usageMicros * 2 / 5
@@ -188,14 +188,14 @@ public class PlainNode {
                 + "\nnr_bursts 0\nburst_usec 0\n";
     }
 
-    /** Counts events like the kernel (memcg_memory_event): in the cgroup first, and then in those above. */
+    /** Counts memory events like the kernel (memcg_memory_event): in the cgroup first, and then in those above. */
     public void count(String cgroup, Event event, int times) {
         if (event == Event.OOM) {
             counts(cgroup).localOoms += times;
         }
-        for (String at : upwards(cgroup)) {
-            counts(at).withDescendants[event.ordinal()] += times;
-            writeEvents(at);
+        for (String current : upwards(cgroup)) {
+            counts(current).withDescendants[event.ordinal()] += times;
+            writeEvents(current);
         }
     }
 
@@ -207,8 +207,8 @@ public class PlainNode {
 
     /** Sets memory.events of a container and of the cgroups above to this many OOMs with one kill each, whatever was counted before. */
     public void oomKills(String uid, String id, int total) {
-        for (String at : upwards(containerPath(uid, id))) {
-            write(at, "memory.events", eventsText(total, total, total, 0));
+        for (String current : upwards(containerPath(uid, id))) {
+            write(current, "memory.events", eventsText(total, total, total, 0));
         }
     }
 
@@ -254,7 +254,7 @@ public class PlainNode {
     /** Writes a file of a process's network. */
     public void network(int pid, String file, String text) {
         Path network = procfs.resolve(pid + "/net");
-        make(network);
+        createDirectories(network);
         write(network.resolve(file), text);
     }
 
@@ -267,10 +267,10 @@ public class PlainNode {
         }
     }
 
-    /** Writes the files of a process. */
+    /** What /proc shows of a process. {@code nsPids} are its pids in each namespace, separated by tabs. */
     public record ProcessFiles(String command, int parent, String nsPids) {
         void write(Path directory, int pid) {
-            make(directory);
+            createDirectories(directory);
             PlainNode.write(
                     directory.resolve("status"),
                     "Name:\t" + command + "\nUmask:\t0022\nPid:\t" + pid + "\nPPid:\t" + parent + "\nNSpid:\t" + nsPids
@@ -292,7 +292,7 @@ public class PlainNode {
         events.keySet().removeIf(cgroup -> cgroup.equals(path) || cgroup.startsWith(path + "/"));
     }
 
-    /** Ends a process. It stays listed in cgroup.procs. */
+    /** Terminates a process, by deleting its directory in /proc. It stays listed in cgroup.procs. */
     public void end(int pid) {
         deleteTree(procfs.resolve(Integer.toString(pid)));
     }
@@ -307,7 +307,7 @@ public class PlainNode {
         }
     }
 
-    private static void make(Path directory) {
+    private static void createDirectories(Path directory) {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
@@ -323,7 +323,7 @@ public class PlainNode {
         }
     }
 
-    /** Truncates last, so that a running agent never reads an empty file. */
+    /** Overwrites a file in place. It truncates last, so that a running agent never reads an empty file. */
     private static void write(Path file, String text) {
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             open.write(text.getBytes(UTF_8));

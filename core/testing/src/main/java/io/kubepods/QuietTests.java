@@ -16,20 +16,20 @@ import org.junit.platform.launcher.TestPlan;
 /** Prints what a test has logged only if it fails. {@code -Dunit.tests.quiet=false} prints everything. */
 public final class QuietTests implements TestExecutionListener {
     private static final boolean ENABLED = Boolean.getBoolean("unit.tests.quiet");
-    /** A file, because some tests measure the heap. It remains if the JVM crashes. */
+    /** The current test's output. It is a file, because some tests measure the heap. It remains if the JVM crashes. */
     private static final File LOG =
             new File("target/test-" + ProcessHandle.current().pid() + ".log");
 
-    private PrintStream out = System.out;
-    private PrintStream err = System.err;
+    private PrintStream realOut = System.out;
+    private PrintStream realErr = System.err;
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
         if (!ENABLED) {
             return;
         }
-        out = System.out;
-        err = System.err;
+        realOut = System.out;
+        realErr = System.err;
         try {
             System.setOut(new PrintStream(new FileOutputStream(LOG, true), true, UTF_8));
         } catch (IOException e) {
@@ -46,8 +46,8 @@ public final class QuietTests implements TestExecutionListener {
         }
         try {
             if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-                out.println("Log of the failed test " + test.getLegacyReportingName() + ", with " + Seed.flag());
-                out.print(new String(Files.readAllBytes(LOG.toPath()), UTF_8));
+                realOut.println("Log of the failed test " + test.getLegacyReportingName() + ", with " + Seed.flag());
+                realOut.print(new String(Files.readAllBytes(LOG.toPath()), UTF_8));
             }
             Files.writeString(LOG.toPath(), "");
         } catch (IOException e) {
@@ -59,8 +59,8 @@ public final class QuietTests implements TestExecutionListener {
     public void testPlanExecutionFinished(TestPlan plan) {
         if (ENABLED) {
             System.out.close();
-            System.setOut(out);
-            System.setErr(err);
+            System.setOut(realOut);
+            System.setErr(realErr);
         }
     }
 }

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 /** Gives each new directory a higher inode than the one before, as cgroup2 does. File systems on disks reuse the inodes of deleted files. */
 final class RisingInodes {
     private final Path spares;
-    private long highest;
+    private long highestInode;
 
-    /** @param root gets a directory that keeps the lower inodes in use */
+    /** Uses a directory below the root for spares, which are directories that keep the lower inodes in use. */
     RisingInodes(Path root) {
         spares = root.resolve("spare-inodes");
     }
@@ -23,18 +23,21 @@ final class RisingInodes {
     /** Creates the directory and its parents, unless it exists. */
     Path create(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
-            for (int attempt = 0; inode(Files.createDirectories(directory)) <= highest; attempt++) {
+            for (int attempt = 0; inode(Files.createDirectories(directory)) <= highestInode; attempt++) {
                 setAside(directory, attempt);
             }
-            highest = inode(directory);
+            highestInode = inode(directory);
         }
         return directory;
     }
 
-    /** The files use up more low inodes. Thousands of attempts would overflow the agent's inotify queue. */
-    private void setAside(Path directory, int files) throws IOException {
+    /**
+     * Moves a directory whose inode is too low to the spares, and creates files in it that use up more low inodes.
+     * Without these files, thousands of attempts would overflow the agent's inotify queue.
+     */
+    private void setAside(Path directory, int fileCount) throws IOException {
         Path spare = Files.move(directory, Files.createDirectories(spares).resolve(Long.toString(inode(directory))));
-        for (int i = 0; i < files; i++) {
+        for (int i = 0; i < fileCount; i++) {
             Files.createFile(spare.resolve(Integer.toString(i)));
         }
     }

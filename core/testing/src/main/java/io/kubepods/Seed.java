@@ -20,7 +20,7 @@ public final class Seed {
         return new Random(of(test));
     }
 
-    /** Prints the seed as a flag that repeats the test. */
+    /** Returns the seed, and prints it as a flag that repeats the test. */
     public static long of(Class<?> test) {
         System.out.println(test.getSimpleName() + " runs with " + flag());
         return SEED;
@@ -30,7 +30,7 @@ public final class Seed {
         return "-D" + PROPERTY + "=" + SEED;
     }
 
-    /** The first 12 hex digits of the commit. */
+    /** Returns the first 12 hex digits of the commit as a number, or {@link #OUTSIDE_GIT} without a commit. */
     private static long ofCommit() {
         try {
             Process git = new ProcessBuilder("git", "rev-parse", "HEAD").start();

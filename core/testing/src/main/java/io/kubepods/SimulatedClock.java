@@ -14,7 +14,7 @@ public final class SimulatedClock implements InstantSource {
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicLong epochNanos = new AtomicLong(ChronoUnit.NANOS.between(Instant.EPOCH, START));
 
-    /** Replaces {@link System#nanoTime()}. Starts at 0. */
+    /** Returns the monotonic time, in place of {@link System#nanoTime()}. It starts at 0. */
     public long nanos() {
         return nanos.get();
     }
