@@ -9,10 +9,10 @@ public final class FloorHistories {
     private final TrendFinder finder = new TrendFinder();
     private Map<String, String> restored = new HashMap<>();
 
-    /** @param histories by the container's id, which is new after each restart of the container */
+    /** The saved histories in Base64, by container id. The id is new after each restart of the container. */
     public record State(Map<String, String> histories) {}
 
-    /** @param now {@link System#nanoTime()} */
+    /** Returns the container's restored history, or an empty one. {@code now} is {@link System#nanoTime()}. */
     public FloorHistory open(String containerId, long now) {
         FloorHistory history = new FloorHistory(finder, now);
         String saved = restored.remove(containerId);
@@ -26,12 +26,12 @@ public final class FloorHistories {
         return history;
     }
 
-    /** Call before the first {@link #open}. */
+    /** Keeps the saved histories for {@link #open}. Call before any history is opened. */
     public void restore(State state) {
         restored = new HashMap<>(state.histories);
     }
 
-    /** Call after all containers were read. It forgets the restored histories of those that are gone. */
+    /** Encodes these histories, and forgets restored ones that nobody opened. Call after all containers were read. */
     public State save(Map<String, FloorHistory> byContainerId) {
         restored = new HashMap<>();
         Map<String, String> histories = new HashMap<>();

@@ -5,8 +5,11 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The floor of one amount, such as a container's memory that cannot be reclaimed, for five days in 384 bytes. Each of six rings keeps the lowest value of its last
- * 32 slots, which are 15 s long in the first ring, and four times as long in each further one.
+ * Keeps the lowest values (the floor) of one amount for five days, in 384 bytes. The amount is, for example, a
+ * container's unreclaimable memory. Each of six rings has 32 slots, and a slot keeps the lowest value of its time.
+ * Slots are 15 s long in the first ring, and four times as long in each further ring.
+ *
+ * <p>For example, add 100, 80 and 120 MiB at 0, 5 and 20 s. The first ring then has 80 and 120, and the others have 80.
  *
  * <p>To replay a trace, {@link #add} its values, and pass each {@link #trend} to {@link Forecast#of}. A {@linkplain Forecast#isWarning warning}
  * is what the agent reports as a problem.
@@ -15,47 +18,48 @@ public final class FloorHistory {
     static final int RINGS = 6;
     static final int SLOTS = 32;
 
-    private static final long SECOND = 1_000_000_000L;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final int FINEST_SECONDS = 15;
     private static final char UNKNOWN = 0;
     private static final int SAVED_BYTES = Long.BYTES + 2 * Integer.BYTES + 1 + Character.BYTES * RINGS * SLOTS;
 
-    /** A value is a float of 4 KiB units with 11 bits of mantissa: exact to 0.05 %, and at most 16 TiB. */
-    private static final int UNIT = 4_096;
+    /** The unit of a slot's value, which is a float with 11 bits of mantissa: exact to 0.05 %, and at most 16 TiB. */
+    private static final int UNIT_BYTES = 4_096;
 
     private static final int DROPPED_BITS = 12;
     private static final int BITS_OF_ONE = Float.floatToRawIntBits(1);
 
     private final char[] slots = new char[RINGS * SLOTS];
     private final TrendFinder finder;
-    private long origin;
+    private long originNanos;
 
-    /** The time of the last value, since the origin. */
-    private long second;
+    /** The time of the last value, in seconds since the origin. */
+    private long lastSecond;
 
-    /** Slots that begin before this second belong to a process that was killed. */
-    private long since;
+    /** The first second that counts for the trend. Earlier slots belong to a process that was killed. */
+    private long trendStart;
 
     private long lastBytes;
 
     private final TrendFinder.Found found = new TrendFinder.Found();
     private boolean isGrowing;
-    private long foundAt;
+    private long foundSecond;
 
-    /** @param now {@link System#nanoTime()} */
+    /** Creates an empty history that begins at this {@link System#nanoTime()}. */
     public FloorHistory(TrendFinder finder, long now) {
         this.finder = finder;
-        origin = now;
+        originNanos = now;
     }
 
-    /** Allocates nothing. */
+    /** Adds a value at this {@link System#nanoTime()}, and updates the trend every 15 s. Allocates nothing. */
     public void add(long nanos, long bytes) {
-        long now = Math.max(second, (nanos - origin) / SECOND);
-        boolean isNewSlot = now / FINEST_SECONDS > second / FINEST_SECONDS;
+        long newSecond = Math.max(lastSecond, (nanos - originNanos) / NANOS_PER_SECOND);
+        boolean isNewSlot = newSecond / FINEST_SECONDS > lastSecond / FINEST_SECONDS;
         char value = encode(bytes);
         for (int ring = 0; ring < RINGS; ring++) {
-            long slot = now / width(ring);
-            for (long passed = Math.max(second / width(ring), slot - SLOTS) + 1; passed <= slot; passed++) {
+            long slot = newSecond / slotSeconds(ring);
+            long firstNewSlot = Math.max(lastSecond / slotSeconds(ring), slot - SLOTS) + 1;
+            for (long passed = firstNewSlot; passed <= slot; passed++) {
                 slots[index(ring, passed)] = UNKNOWN;
             }
             int index = index(ring, slot);
@@ -63,21 +67,21 @@ public final class FloorHistory {
                 slots[index] = value;
             }
         }
-        second = now;
+        lastSecond = newSecond;
         lastBytes = bytes;
         if (isNewSlot) {
-            look();
+            updateTrend();
         }
     }
 
-    private void look() {
+    private void updateTrend() {
         isGrowing = finder.find(this, isGrowing, found);
-        foundAt = isGrowing ? second : foundAt;
+        foundSecond = isGrowing ? lastSecond : foundSecond;
     }
 
-    /** Call after an OOM kill that the container has survived. What grows afterwards is another process. */
+    /** Leaves the values so far out of the trend. Call after an OOM kill of one process in a surviving container. */
     public void startAgain() {
-        since = second + 1;
+        trendStart = lastSecond + 1;
         isGrowing = false;
     }
 
@@ -91,62 +95,63 @@ public final class FloorHistory {
         return isGrowing && found.isLevel;
     }
 
-    /** Also returns growth that has just stopped: memory cannot grow at a limit, and the last values may be from after the kill. */
+    /** Returns the trend for a termination's record, even if the growth has just stopped; null if none is recent. */
     public @Nullable Trend trendBeforeEnd() {
-        boolean isRecent = found.seconds > 0 && second - foundAt <= Math.max(60, found.seconds / 4);
+        // Memory cannot grow at a limit, and the last values may be from after the kill.
+        boolean isRecent = found.seconds > 0 && lastSecond - foundSecond <= Math.max(60, found.seconds / 4);
         return isRecent ? found.toTrend(0) : null;
     }
 
-    /** How long it has had values. */
+    /** Returns the time from the start of the history to its last value. */
     public long seconds() {
-        return second;
+        return lastSecond;
     }
 
     /** For each age in seconds, returns the floor so long before the last {@link #trend}. In a gap, that is the last known value. */
     public long[] before(int[] ages) {
-        long skipped = second - foundAt + FINEST_SECONDS; // the slot of that time may have a value from after a kill
+        long skipped = lastSecond - foundSecond + FINEST_SECONDS; // that slot may be from after a kill
         long[] values = new long[ages.length];
-        int[] newer = {-1};
+        int[] newerSlotAge = {-1};
         visit(0, (secondsAgo, bytes) -> {
             for (int i = 0; i < ages.length; i++) {
-                values[i] = ages[i] + skipped > newer[0] ? bytes : values[i];
+                values[i] = ages[i] + skipped > newerSlotAge[0] ? bytes : values[i];
             }
-            newer[0] = secondsAgo;
+            newerSlotAge[0] = secondsAgo;
         });
         return values;
     }
 
     /** Receives the known slots. */
     interface Visitor {
-        /** @param secondsAgo from the slot's start to the last value */
+        /** Receives a slot's lowest value, and the time from the slot's start to the history's last value. */
         void slot(int secondsAgo, long bytes);
     }
 
-    /** Visits the newest slot first, and each time in the finest ring that has it. */
+    /** Visits the known slots, the newest first. For each time, it takes the finest ring that still has that time. */
     void visit(Visitor visitor) {
-        visit(since, visitor);
+        visit(trendStart, visitor);
     }
 
     private void visit(long firstSecond, Visitor visitor) {
-        long covered = second + 1;
+        long visitedFrom = lastSecond + 1;
         for (int ring = 0; ring < RINGS; ring++) {
-            long width = width(ring);
-            long oldest = Math.max(0, second / width - SLOTS + 1);
-            for (long slot = Math.floorDiv(covered - 1, width); slot >= oldest; slot--) {
+            long slotSeconds = slotSeconds(ring);
+            long oldest = Math.max(0, lastSecond / slotSeconds - SLOTS + 1);
+            for (long slot = Math.floorDiv(visitedFrom - 1, slotSeconds); slot >= oldest; slot--) {
                 char value = slots[index(ring, slot)];
-                if (value != UNKNOWN && slot * width >= firstSecond) {
-                    visitor.slot((int) (second - slot * width), decode(value));
+                if (value != UNKNOWN && slot * slotSeconds >= firstSecond) {
+                    visitor.slot((int) (lastSecond - slot * slotSeconds), decode(value));
                 }
             }
-            covered = oldest * width;
+            visitedFrom = oldest * slotSeconds;
         }
     }
 
     byte[] save() {
         ByteBuffer saved = ByteBuffer.allocate(SAVED_BYTES)
-                .putLong(origin)
-                .putInt((int) second)
-                .putInt((int) since);
+                .putLong(originNanos)
+                .putInt((int) lastSecond)
+                .putInt((int) trendStart);
         saved.put((byte) (isGrowing ? 1 : 0)).asCharBuffer().put(slots);
         return saved.array();
     }
@@ -162,18 +167,18 @@ public final class FloorHistory {
         ByteBuffer saved = ByteBuffer.wrap(bytes);
         long savedOrigin = saved.getLong();
         int savedSecond = saved.getInt();
-        long age = (now - savedOrigin) / SECOND;
-        if (savedSecond >= 0 && age >= savedSecond && age <= Integer.MAX_VALUE) {
-            origin = savedOrigin;
-            second = savedSecond;
-            since = saved.getInt();
+        long ageSeconds = (now - savedOrigin) / NANOS_PER_SECOND;
+        if (savedSecond >= 0 && ageSeconds >= savedSecond && ageSeconds <= Integer.MAX_VALUE) {
+            originNanos = savedOrigin;
+            lastSecond = savedSecond;
+            trendStart = saved.getInt();
             isGrowing = saved.get() == 1;
             saved.asCharBuffer().get(slots);
-            look();
+            updateTrend();
         }
     }
 
-    private static long width(int ring) {
+    private static long slotSeconds(int ring) {
         return (long) FINEST_SECONDS << (2 * ring);
     }
 
@@ -181,12 +186,13 @@ public final class FloorHistory {
         return ring * SLOTS + (int) (slot % SLOTS);
     }
 
+    /** Packs bytes into the 16 bits of a slot. The result is never {@link #UNKNOWN}. */
     private static char encode(long bytes) {
-        int bits = Float.floatToRawIntBits(Math.max(1, (float) bytes / UNIT)) - BITS_OF_ONE;
+        int bits = Float.floatToRawIntBits(Math.max(1, (float) bytes / UNIT_BYTES)) - BITS_OF_ONE;
         return (char) Math.clamp(bits >> DROPPED_BITS, 1, Character.MAX_VALUE);
     }
 
     private static long decode(char value) {
-        return (long) (Float.intBitsToFloat((value << DROPPED_BITS) + BITS_OF_ONE) * UNIT);
+        return (long) (Float.intBitsToFloat((value << DROPPED_BITS) + BITS_OF_ONE) * UNIT_BYTES);
     }
 }
