@@ -9,38 +9,39 @@ import io.kubepods.linux.cgroup.Value;
  * @param isStep true if the value is a bounded step, because the counters do not show the need
  */
 public record Basis(Kind kind, long amount, boolean isStep) {
+    /** The reason for a value. "The amount" is that of the {@link Basis}. */
     public enum Kind {
         /** If the container stays at its CPU limit, the amount is that limit. */
         THROTTLED,
         THROTTLED_BY_POD,
-        /** The amount is the percentage of time in which it waited. */
+        /** The container waits for CPUs that others use. The amount is the percentage of time in which it waited. */
         CPU_CONTENTION,
-        USUAL_CPU,
-        /** The amount is the usage in the busiest 100 ms. */
+        USUAL_CPU, // enough for 95 % of the time
+        /** The limit is enough for 99 % of the periods. The amount is the usage in the busiest 100 ms. */
         CPU_BURSTS,
-        /** It reaches its CPU limit, but that does no harm. */
+        /** The container reaches its CPU limit, but that causes no recurring delay. */
         NO_DELAY,
-        CPU_START,
-        /** The amount is page cache that the container does not need. */
+        CPU_START, // a lower limit would slow down the container's start
+        /** The highest working set. The amount is page cache that the container does not need. */
         WORKING_SET,
-        WITHOUT_CACHE,
-        /** The amount is the need at the peak. */
+        WITHOUT_CACHE, // the request leaves out a part of the reclaimable cache
+        /** A peak of memory. The amount is the need at that peak. */
         MEMORY_PEAK,
-        MEMORY_NEED,
+        MEMORY_NEED, // the highest need and a margin
         MEMORY_PRESSURE,
         REFAULTS,
-        /** The amount is the growth in a minute, if it goes on. */
+        /** The container was OOM-killed. The amount is its memory's growth in a minute, if that growth goes on. */
         OOM_KILL,
-        FLOOR,
-        /** The amount is the heap's maximum. */
+        FLOOR, // the lowest value to recommend
+        /** The value holds the runtime's whole heap. The amount is the heap's maximum. */
         WHOLE_HEAP,
-        ROOM_TO_COLLECT,
-        /** The amount is the memory limit that would be enough otherwise. */
+        ROOM_TO_COLLECT, // twice the peak, because GOMEMLIMIT follows the limit
+        /** With less, the JVM changes its collector. The amount is the memory limit that would otherwise be enough. */
         KEEPS_COLLECTOR,
-        EXCLUSIVE_CPUS,
+        EXCLUSIVE_CPUS, // whole cores stay, because they may be exclusive
         NODE_SIZE,
-        HIGHEST_CONTAINER_LIMIT,
-        SUM_OF_REQUESTS,
+        HIGHEST_CONTAINER_LIMIT, // a pod's limit must cover each container's limit
+        SUM_OF_REQUESTS, // a pod's value must cover its containers' requests
         /** The pod accepts throttling, or its alert asks for that. So its CPU values do not rise. */
         CAN_WAIT,
         /** The CPU limit for a container that makes other pods wait. */
@@ -51,7 +52,7 @@ public record Basis(Kind kind, long amount, boolean isStep) {
         BESIDE_FIX,
         /** Withholds a value in reports, because the container has a problem with the resource. */
         HAS_PROBLEM,
-        /** No value, but other replicas and runs may still lower it. */
+        /** Only instances that terminated early are known. No value, but other replicas and runs may still lower it. */
         SHORT_RUN,
 
         // Reasons to withhold a value. Their names are label values.
@@ -66,7 +67,7 @@ public record Basis(Kind kind, long amount, boolean isStep) {
         MEMORY_GROWS,
         KILLED;
 
-        /** True if the container was held back, so that its real need may be higher. */
+        /** Returns true if the container was held back, so that its real need may be higher. */
         public boolean isLowerBound() {
             return switch (this) {
                 case THROTTLED, THROTTLED_BY_POD, CPU_CONTENTION, MEMORY_PRESSURE, REFAULTS, OOM_KILL, NODE_SIZE ->
@@ -81,6 +82,7 @@ public record Basis(Kind kind, long amount, boolean isStep) {
         }
     }
 
+    /** Returns the basis of a bounded step, without an amount. */
     public static Basis step(Kind kind) {
         return new Basis(kind, Value.ABSENT, true);
     }

@@ -14,11 +14,11 @@ final class CpuScale {
     private final double[] cores;
     private final double factor;
 
-    private CpuScale(int steps, double lowest, double factor) {
+    private CpuScale(int steps, double lowestCores, double factor) {
         this.factor = factor;
         cores = new double[steps];
         for (int step = 1; step < steps; step++) {
-            cores[step] = lowest * Math.pow(factor, step - 1);
+            cores[step] = lowestCores * Math.pow(factor, step - 1);
         }
     }
 
@@ -28,14 +28,15 @@ final class CpuScale {
     }
 
     /** Returns the lowest step that is not below the usage. */
-    int step(double usage) {
-        if (!(usage > 0)) {
+    int step(double usedCores) {
+        if (!(usedCores > 0)) {
             return 0;
         }
-        double above = Math.ceil(Math.log(usage / cores[1]) / Math.log(factor) - ROUNDING);
-        return (int) Math.min(cores.length - 1, 1 + Math.max(0, above));
+        double stepsAboveLowest = Math.ceil(Math.log(usedCores / cores[1]) / Math.log(factor) - ROUNDING);
+        return (int) Math.min(cores.length - 1, 1 + Math.max(0, stepsAboveLowest));
     }
 
+    /** Returns the usage of a step. For example, the steps 0 to 2 of {@link #PERIODS} are 0, 5m and 5.15m. */
     double cores(int step) {
         return cores[step];
     }

@@ -2,15 +2,15 @@ package io.kubepods.diagnosis.needs;
 
 import java.util.Arrays;
 
-/** The highest number of bytes in a sliding window, which covers between one and 1.2 times its length. */
+/** Keeps the highest number of bytes in a sliding window. In a window of an hour, a value stays 60 to 72 minutes. */
 final class HighestOfHour {
     private static final int BLOCKS = 6;
-    private static final int SHIFT = 10; // an int holds 2 TiB in KiB
+    private static final int KIB_SHIFT = 10; // an int holds 2 TiB in KiB
 
     private final long blockNanos;
-    private final int[] kibibytes = new int[BLOCKS];
-    private int current;
-    private long currentSince;
+    private final int[] highestKib = new int[BLOCKS];
+    private int block;
+    private long blockStart;
     private boolean hasBegun;
 
     HighestOfHour(long windowNanos) {
@@ -18,26 +18,26 @@ final class HighestOfHour {
     }
 
     void add(long now, long bytes) {
-        if (!hasBegun || now - currentSince >= BLOCKS * blockNanos) {
+        if (!hasBegun || now - blockStart >= BLOCKS * blockNanos) {
             hasBegun = true;
-            Arrays.fill(kibibytes, 0);
-            currentSince = now;
+            Arrays.fill(highestKib, 0);
+            blockStart = now;
         }
-        while (now - currentSince >= blockNanos) {
-            current = (current + 1) % BLOCKS;
-            kibibytes[current] = 0;
-            currentSince += blockNanos;
+        while (now - blockStart >= blockNanos) {
+            block = (block + 1) % BLOCKS;
+            highestKib[block] = 0;
+            blockStart += blockNanos;
         }
-        int rounded = (int) Math.min(Integer.MAX_VALUE, (Math.max(0, bytes) + (1 << SHIFT) - 1) >> SHIFT);
-        kibibytes[current] = Math.max(kibibytes[current], rounded);
+        int kib = (int) Math.min(Integer.MAX_VALUE, (Math.max(0, bytes) + (1 << KIB_SHIFT) - 1) >> KIB_SHIFT);
+        highestKib[block] = Math.max(highestKib[block], kib);
     }
 
     /** Returns the highest number of bytes, rounded up to KiB; 0 if there was none. */
     long get() {
         int highest = 0;
-        for (int each : kibibytes) {
+        for (int each : highestKib) {
             highest = Math.max(highest, each);
         }
-        return (long) highest << SHIFT;
+        return (long) highest << KIB_SHIFT;
     }
 }

@@ -31,13 +31,10 @@ public final class MemoryUse {
     public long written;
     /** Time in which tasks waited for memory, in microseconds; {@link Value#ABSENT} if unknown. */
     public long stalledMicros;
-    /**
-     * How often the pod or a container in it has reached memory.max or memory.high. Without that, tasks wait because the node is short of
-     * memory.
-     */
+    /** How often the pod or its containers hit memory.max or memory.high. Without hits, waits come from the node. */
     public long limitHits;
 
-    /** Takes a new sample from a container's memory files. The last three values come from other files. */
+    /** Fills this sample from a container's memory files. The last three parameters come from other files. */
     public void update(CgroupSample files, long pageSize, long swapPeakBytes, long writtenBytes, long hits) {
         usage = files.single(CgroupFile.MEMORY_CURRENT);
         long swap = Math.max(0, files.single(CgroupFile.MEMORY_SWAP_CURRENT));

@@ -6,7 +6,7 @@ import io.kubepods.diagnosis.needs.Basis.Kind;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What one container needed in an agent's last hour, with margins. */
+/** The requests and limits that one container needed in the observed time (at most an hour), with margins. */
 public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need memoryLimit, Duration observed) {
     /** How far an agent looks back. */
     public static final Duration WINDOW = Duration.ofHours(1);
@@ -15,6 +15,8 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
             new Needs(Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Duration.ZERO);
 
     /**
+     * One needed request or limit, and the reason for it.
+     *
      * @param amount thousandths of a core, or bytes; {@link Quantities#ABSENT} if unknown
      * @param doubt why the amount may be too low. It can then raise a value, but is otherwise withheld.
      */
@@ -29,27 +31,29 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
             return new Need(other, basis, doubt);
         }
 
+        /** Returns a copy with this doubt, or this need if the reason is null. */
         public Need doubted(@Nullable Kind reason) {
             return reason == null ? this : new Need(amount, basis, reason);
         }
 
+        /** Returns the higher amount with its basis. The doubt of this need stays. */
         public Need atLeast(Need other) {
             return other.amount > amount ? new Need(other.amount, other.basis, doubt) : this;
         }
 
-        public Need atLeast(long least, Kind kind) {
-            return least > amount ? new Need(least, new Basis(kind), doubt) : this;
+        public Need atLeast(long minAmount, Kind kind) {
+            return minAmount > amount ? new Need(minAmount, new Basis(kind), doubt) : this;
         }
 
-        /** Keeps the current value if the need is within the tolerance, because a small difference is not worth a rollout. */
+        /** Keeps the spec's value, to save a rollout, if the need is at most 10 % below or the tolerance above. */
         public Need settled(long inSpec, double tolerance) {
-            if (basis.kind().isLowerBound()) {
+            if (basis.kind().isLowerBound()) { // the real need may be higher, so the value must not fall
                 return withAmount(Math.max(amount, inSpec));
             }
             return inSpec > 0 && amount >= 0.9 * inSpec && amount <= inSpec + tolerance ? withAmount(inSpec) : this;
         }
 
-        /** Adds the need of an earlier instance. If the start of either was seen, the start counts as known. Other doubts stay. */
+        /** Returns the higher need. The earlier instance's doubt is taken over, unless it is only an unseen start. */
         private Need and(Need earlier) {
             if (amount == Quantities.ABSENT || earlier.amount == Quantities.ABSENT) {
                 return amount == Quantities.ABSENT ? earlier : this;
@@ -66,18 +70,18 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
         return resource == Resource.CPU ? cpuLimit : memoryLimit;
     }
 
-    /** Adds another instance of the container that ran on this node in the last hour. */
+    /** Returns the higher of each need, with another instance of the container that ran here in the last hour. */
     public Needs and(Needs earlier) {
-        Duration both = observed.plus(earlier.observed);
+        Duration total = observed.plus(earlier.observed);
         return new Needs(
                 cpuRequest.and(earlier.cpuRequest),
                 cpuLimit.and(earlier.cpuLimit),
                 memoryRequest.and(earlier.memoryRequest),
                 memoryLimit.and(earlier.memoryLimit),
-                both.compareTo(WINDOW) < 0 ? both : WINDOW);
+                total.compareTo(WINDOW) < 0 ? total : WINDOW);
     }
 
-    /** Adds the memory of an instance that ended early. It shows what is needed at least, but not what is enough. */
+    /** Adds the memory of an instance that terminated early. Such a run shows a minimum, but not what is enough. */
     public Needs andShortRun(Needs run) {
         if (equals(UNKNOWN)) {
             Need none = Need.UNKNOWN.doubted(Kind.SHORT_RUN);
@@ -91,7 +95,7 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
                 observed);
     }
 
-    /** Keeps only a limit that is too low. A container that has not run for long shows no more than that. */
+    /** Keeps only this limit, and only if the spec's is too low. A container that has run briefly shows no more. */
     public Needs onlyRaisedLimit(Resource resource, long limitInSpec) {
         Needs none = new Needs(Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, Need.UNKNOWN, observed);
         Need limit = limit(resource);
@@ -112,20 +116,21 @@ public record Needs(Need cpuRequest, Need cpuLimit, Need memoryRequest, Need mem
                 : new Needs(cpuRequest, cpuLimit, memoryRequest, limit, observed);
     }
 
-    /** Says that a raise after a kill only delays the next one. */
+    /** Adds the memory's growth to the basis of a raise after an OOM kill. Such a raise only delays the next kill. */
     public Needs withGrowth(double bytesPerSecond) {
         if (memoryLimit.basis.kind() != Kind.OOM_KILL) {
             return this;
         }
-        Need more =
+        Need growing =
                 new Need(memoryLimit.amount, new Basis(Kind.OOM_KILL, (long) (60 * bytesPerSecond)), memoryLimit.doubt);
-        return new Needs(cpuRequest, cpuLimit, more.withAmount(memoryRequest.amount), more, observed);
+        return new Needs(cpuRequest, cpuLimit, growing.withAmount(memoryRequest.amount), growing, observed);
     }
 
     public Needs withMemoryDoubted(Kind reason) {
         return new Needs(cpuRequest, cpuLimit, memoryRequest.doubted(reason), memoryLimit.doubted(reason), observed);
     }
 
+    /** Returns these needs with both CPU values withheld for this reason. The reason {@code SHORT_RUN} is kept. */
     public Needs withoutCpu(Kind reason) {
         Need none = cpuRequest.doubt == Kind.SHORT_RUN ? cpuRequest : Need.UNKNOWN.doubted(reason);
         return new Needs(none, none, memoryRequest, memoryLimit, observed);

@@ -3,24 +3,26 @@ package io.kubepods.diagnosis.needs;
 import java.util.Arrays;
 
 /**
- * How much CPU time a container needed in periods of 100 ms. Answers which limit would have throttled it rarely.
+ * Counts a container's periods of 100 ms by their CPU usage, and finds a limit that would rarely have throttled it.
  *
- * <p>The weight of each period is halved every half an hour. Takes two bytes for each step of {@link CpuScale} up to the highest one in
- * use.
+ * <p>For example, 9,800 idle periods and 200 with one core need a limit of one core, although the average is 0.02.
+ *
+ * <p>The weight of each period is halved every half an hour. The histogram takes two bytes for each step of
+ * {@link CpuScale} up to the highest step in use.
  */
 final class PeriodHistogram {
     private static final CpuScale SCALE = CpuScale.PERIODS;
-    private static final int GROWTH = 16;
+    private static final int GROWTH_STEPS = 16;
 
     /** The weight of a new period. An hour of samples fits into 16 bits. */
-    private static final int WEIGHT = 8;
+    private static final int PERIOD_WEIGHT = 8;
 
     private static final int MAX_WEIGHT = 0xffff;
 
     private final long halfLifeNanos;
     private short[] weights = {};
     /** The highest step in use. */
-    private int highest;
+    private int highestStep;
 
     private long halvedAt;
     private boolean hasBegun;
@@ -29,21 +31,21 @@ final class PeriodHistogram {
         this.halfLifeNanos = halfLifeNanos;
     }
 
-    /** Returns true if the weights were halved. */
+    /** Halves the weights once for each half-life that has passed. Returns true if it has halved them. */
     boolean moveTo(long now) {
         if (!hasBegun) {
             hasBegun = true;
             halvedAt = now;
         }
-        long times = (now - halvedAt) / halfLifeNanos;
-        if (times <= 0) {
+        long halvings = (now - halvedAt) / halfLifeNanos;
+        if (halvings <= 0) {
             return false;
         }
-        halvedAt += times * halfLifeNanos;
-        highest = 0;
+        halvedAt += halvings * halfLifeNanos;
+        highestStep = 0;
         for (int step = 0; step < weights.length; step++) {
-            weights[step] = (short) (weight(step) >> Math.min(times, Short.SIZE));
-            highest = weights[step] == 0 ? highest : step;
+            weights[step] = (short) (weight(step) >> Math.min(halvings, Short.SIZE));
+            highestStep = weights[step] == 0 ? highestStep : step;
         }
         return true;
     }
@@ -52,10 +54,10 @@ final class PeriodHistogram {
     void add(double cores, int periods) {
         int step = SCALE.step(cores);
         if (step >= weights.length) {
-            weights = Arrays.copyOf(weights, Math.min(SCALE.steps(), (step / GROWTH + 1) * GROWTH));
+            weights = Arrays.copyOf(weights, Math.min(SCALE.steps(), (step / GROWTH_STEPS + 1) * GROWTH_STEPS));
         }
-        weights[step] = (short) Math.min(MAX_WEIGHT, weight(step) + WEIGHT * periods);
-        highest = Math.max(highest, step);
+        weights[step] = (short) Math.min(MAX_WEIGHT, weight(step) + PERIOD_WEIGHT * periods);
+        highestStep = Math.max(highestStep, step);
     }
 
     private int weight(int step) {
@@ -64,7 +66,7 @@ final class PeriodHistogram {
 
     /** Returns the highest usage of a period in cores; 0 if there was none. */
     double highest() {
-        return SCALE.cores(highest);
+        return SCALE.cores(highestStep);
     }
 
     /**
@@ -74,29 +76,30 @@ final class PeriodHistogram {
      * each, minus what else it has to do then. A rare but large burst therefore needs a limit near its own size.
      */
     double limit(double throttledShare) {
-        double active = 0;
-        double usage = 0;
-        for (int step = 1; step <= highest; step++) {
-            active += weight(step);
-            usage += weight(step) * SCALE.cores(step);
+        double activeWeight = 0;
+        double totalUsage = 0;
+        for (int step = 1; step <= highestStep; step++) {
+            activeWeight += weight(step);
+            totalUsage += weight(step) * SCALE.cores(step);
         }
-        if (active == 0) {
+        if (activeWeight == 0) {
             return Double.NaN;
         }
-        double average = usage / (weight(0) + active);
-        double above = 0;
+        double average = totalUsage / (weight(0) + activeWeight);
+        double weightAbove = 0;
         double usageAbove = 0;
-        int limit = highest;
-        for (int step = highest; step > 0; step--) {
+        int limitStep = highestStep;
+        for (int step = highestStep; step > 0; step--) {
             double cores = SCALE.cores(step);
-            double left = usageAbove - above * cores;
-            if (above > 0 && (cores <= average || above + left / (cores - average) > throttledShare * active)) {
+            double backlog = usageAbove - weightAbove * cores; // the work that this limit would delay
+            double throttled = weightAbove + backlog / (cores - average); // with the periods to catch up
+            if (weightAbove > 0 && (cores <= average || throttled > throttledShare * activeWeight)) {
                 break;
             }
-            limit = step;
-            above += weight(step);
+            limitStep = step;
+            weightAbove += weight(step);
             usageAbove += weight(step) * cores;
         }
-        return SCALE.cores(limit);
+        return SCALE.cores(limitStep);
     }
 }

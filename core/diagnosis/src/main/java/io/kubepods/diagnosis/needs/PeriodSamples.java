@@ -3,7 +3,8 @@ package io.kubepods.diagnosis.needs;
 import io.kubepods.linux.cgroup.Value;
 
 /**
- * A container's CPU time in ten periods of 100 ms, from eleven readings.
+ * Measures a container's CPU usage in ten periods of 100 ms, from eleven readings. It repairs what the readings
+ * distort: for example, periods with 0, 0.3, 0.4 and 0 cores are one split burst, and become 0, 0.7, 0 and 0.
  *
  * <p>A throttled period counts with what it used. Throttled time is no demand: it is summed over CPUs, on which threads may wait long for little work.
  *
@@ -12,63 +13,62 @@ import io.kubepods.linux.cgroup.Value;
 public final class PeriodSamples {
     private static final int PERIODS = 10;
 
-    /** A round of samples. */
+    /** The number of readings in one round. */
     public static final int READINGS = PERIODS + 1;
 
     private static final double PERIOD_NANOS = 100e6;
     /** The share by which the time between two readings may differ from a period. */
-    private static final double TOLERANCE = 0.05;
+    private static final double TIME_TOLERANCE = 0.05;
 
     /** A period is idle next to a burst if it has at most this share of the burst's CPU time. */
-    private static final double IDLE = 0.05;
+    private static final double IDLE_SHARE = 0.05;
 
-    /** One thread that is not held up uses this much of a period in the middle of a long burst. */
-    private static final double FULL = 0.95;
+    /** The share of a period that one unhindered thread uses in the middle of a long burst. */
+    private static final double FULL_SHARE = 0.95;
 
     /** The share of a burst of more than 100 ms that may fall into one period. */
     private static final double PART_OF_LONG_BURST = 0.75;
 
-    /** The share by which neighbours may differ because of inexact readings. */
-    private static final double SIMILAR = 0.25;
+    /** The share by which adjacent periods may differ because of inexact readings. */
+    private static final double SIMILAR_SHARE = 0.25;
 
     private static final double NANOS_PER_MICRO = 1_000;
 
     private final double[] cores = new double[PERIODS];
     private int size;
     /** The first of the consecutive periods that were added last. */
-    private int sequence;
+    private int sequenceStart;
 
     private long lastTime;
-    private long lastUsage;
+    private long lastUsageMicros;
 
-    /** Call before the first reading of a container. */
+    /** Starts a new round. Call before the first reading of a container. */
     public void begin() {
         size = 0;
-        sequence = 0;
-        lastUsage = Value.ABSENT;
+        sequenceStart = 0;
+        lastUsageMicros = Value.ABSENT;
     }
 
-    /** @param now {@link System#nanoTime()} of a reading of cpu.stat */
+    /** Adds the total CPU time from cpu.stat, which was read at this {@link System#nanoTime()}. */
     public void add(long now, long usageMicros) {
         double nanos = now - lastTime;
-        if (lastUsage != Value.ABSENT
-                && usageMicros >= lastUsage
-                && Math.abs(nanos - PERIOD_NANOS) <= TOLERANCE * PERIOD_NANOS) {
-            put((usageMicros - lastUsage) * NANOS_PER_MICRO / nanos);
+        boolean isOnePeriod = Math.abs(nanos - PERIOD_NANOS) <= TIME_TOLERANCE * PERIOD_NANOS;
+        if (lastUsageMicros != Value.ABSENT && usageMicros >= lastUsageMicros && isOnePeriod) {
+            addPeriod((usageMicros - lastUsageMicros) * NANOS_PER_MICRO / nanos);
         } else {
             endSequence();
         }
         lastTime = now;
-        lastUsage = usageMicros;
+        lastUsageMicros = usageMicros;
     }
 
-    private void put(double used) {
+    private void addPeriod(double used) {
         if (size < PERIODS) {
             cores[size++] = used;
         }
     }
 
-    /** Adds the periods to the container's advice. */
+    /** Ends the round, and passes its periods to the container's observer. */
     public void end(UsageObserver observer) {
         endSequence();
         observer.cpu().sampled(cores, size);
@@ -77,7 +77,7 @@ public final class PeriodSamples {
     private void endSequence() {
         joinBursts();
         smooth();
-        sequence = size;
+        sequenceStart = size;
     }
 
     /**
@@ -86,14 +86,14 @@ public final class PeriodSamples {
      * node was busy.
      */
     private void joinBursts() {
-        for (int i = sequence + 1; i + 2 < size; i++) {
-            double two = cores[i] + cores[i + 1];
-            double three = i + 3 < size ? two + cores[i + 2] : 0;
-            if (isBurst(i, i + 1, two)) {
-                join(i, i + 1, two <= 1 ? two : PART_OF_LONG_BURST * two);
+        for (int i = sequenceStart + 1; i + 2 < size; i++) {
+            double sumOfTwo = cores[i] + cores[i + 1];
+            double sumOfThree = i + 3 < size ? sumOfTwo + cores[i + 2] : 0;
+            if (isBurst(i, i + 1, sumOfTwo)) {
+                join(i, i + 1, sumOfTwo <= 1 ? sumOfTwo : PART_OF_LONG_BURST * sumOfTwo);
                 i++;
-            } else if (three > 1 && cores[i + 1] < FULL && isBurst(i, i + 2, three)) {
-                join(i, i + 2, PART_OF_LONG_BURST * three);
+            } else if (sumOfThree > 1 && cores[i + 1] < FULL_SHARE && isBurst(i, i + 2, sumOfThree)) {
+                join(i, i + 2, PART_OF_LONG_BURST * sumOfThree);
                 i += 2;
             }
         }
@@ -101,13 +101,14 @@ public final class PeriodSamples {
 
     /** True if the periods are busy, and those before and after them are idle. */
     private boolean isBurst(int first, int last, double sum) {
-        return Math.max(cores[first - 1], cores[last + 1]) <= IDLE * sum
-                && Math.min(cores[first], cores[last]) > IDLE * sum;
+        return Math.max(cores[first - 1], cores[last + 1]) <= IDLE_SHARE * sum
+                && Math.min(cores[first], cores[last]) > IDLE_SHARE * sum;
     }
 
-    private void join(int first, int last, double most) {
+    /** Gives the first period {@code joinedCores} (at least the highest usage), and the second the rest of the sum. */
+    private void join(int first, int last, double joinedCores) {
         double sum = 0;
-        double highest = most;
+        double highest = joinedCores;
         for (int i = first; i <= last; i++) {
             sum += cores[i];
             highest = Math.max(highest, cores[i]);
@@ -118,12 +119,12 @@ public final class PeriodSamples {
     }
 
     /**
-     * Replaces similar neighbours by their average. The kernel counts the time of a running task at timer interrupts, and readings come a
-     * little late, so that a part of a period is counted in the next one.
+     * Averages each period with similar adjacent ones. The kernel counts a running task's time at timer interrupts, and
+     * readings come a little late, so a part of a period is counted in the next one.
      */
     private void smooth() {
         double before = Double.NaN;
-        for (int i = sequence; i < size; i++) {
+        for (int i = sequenceStart; i < size; i++) {
             double own = cores[i];
             double after = i + 1 < size ? cores[i + 1] : Double.NaN;
             double sum = own;
@@ -142,6 +143,6 @@ public final class PeriodSamples {
     }
 
     private static boolean isSimilar(double other, double own) {
-        return Math.abs(other - own) <= SIMILAR * own;
+        return Math.abs(other - own) <= SIMILAR_SHARE * own;
     }
 }

@@ -8,25 +8,25 @@ import java.util.concurrent.TimeUnit;
  */
 final class StallsAtLimit {
     /** A limit is too small if tasks wait for memory in more than this share of the time. */
-    private static final double STALLED = 0.01;
+    private static final double STALLED_SHARE = 0.01;
 
     /** Slightly less than a minute, because scrapes are never exactly on time. */
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(55);
 
-    private long nanos;
+    private long elapsedNanos;
     private long stalledMicros;
     private boolean wasAtLimit;
 
     /** Adds the time since the last sample. Returns true if it completes a minute in which the container has hit its limit and stalled. */
     boolean add(long newNanos, long newStalledMicros, boolean hasHitLimit) {
-        nanos += newNanos;
+        elapsedNanos += newNanos;
         stalledMicros += Math.max(0, newStalledMicros);
         wasAtLimit |= hasHitLimit;
-        if (nanos < WINDOW_NANOS) {
+        if (elapsedNanos < WINDOW_NANOS) {
             return false;
         }
-        boolean isStalled = wasAtLimit && TimeUnit.MICROSECONDS.toNanos(stalledMicros) > STALLED * nanos;
-        nanos = 0;
+        boolean isStalled = wasAtLimit && TimeUnit.MICROSECONDS.toNanos(stalledMicros) > STALLED_SHARE * elapsedNanos;
+        elapsedNanos = 0;
         stalledMicros = 0;
         wasAtLimit = false;
         return isStalled;

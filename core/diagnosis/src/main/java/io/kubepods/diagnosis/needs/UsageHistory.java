@@ -1,10 +1,6 @@
 package io.kubepods.diagnosis.needs;
 
-/**
- * The CPU usage of a container in each 20 s of the last hour, one byte for each.
- *
- * <p>The usage includes the time in which the container had something to run but was throttled.
- */
+/** Keeps a container's average CPU usage in each span of 20 s of the last hour, in one byte for each span. */
 final class UsageHistory {
     private static final double SPAN_MICROS = 20e6;
     /** A span may be this much shorter, because the time between two readings varies. */
@@ -16,43 +12,46 @@ final class UsageHistory {
     private int next;
     private int size;
     private double pendingMicros;
-    private double pendingUsage;
+    private double pendingUsageMicros;
 
-    /** @param usageMicros CPU time used and missed in {@code micros} */
+    /** Adds an interval of {@code micros}, in which the container used this much CPU time. */
     void add(double micros, double usageMicros) {
         pendingMicros += micros;
-        pendingUsage += usageMicros;
+        pendingUsageMicros += usageMicros;
         if (pendingMicros < SPAN_MICROS - TOLERANCE_MICROS) {
             return;
         }
-        int complete = (int) Math.min(SPANS, Math.round(pendingMicros / SPAN_MICROS));
+        int newSpans = (int) Math.min(SPANS, Math.round(pendingMicros / SPAN_MICROS));
         if (spans.length == 0) {
             spans = new byte[SPANS];
         }
-        byte step = (byte) CpuScale.AVERAGES.step(pendingUsage / pendingMicros);
-        for (int i = 0; i < complete; i++) {
+        byte step = (byte) CpuScale.AVERAGES.step(pendingUsageMicros / pendingMicros);
+        for (int i = 0; i < newSpans; i++) {
             spans[next] = step;
             next = (next + 1) % SPANS;
             size = Math.min(SPANS, size + 1);
         }
         pendingMicros = 0;
-        pendingUsage = 0;
+        pendingUsageMicros = 0;
     }
 
-    /** Returns the usage that was exceeded in at most this share of the time, in cores; the average before a span is complete. */
+    /**
+     * Returns the cores that were exceeded in at most this share of the time; the average before a span is complete.
+     * For example, 171 spans with 0.1 cores and 9 with 2 cores give about 0.1 for a share of 0.05.
+     */
     double exceeded(double share) {
         if (size == 0) {
-            return pendingUsage / pendingMicros;
+            return pendingUsageMicros / pendingMicros;
         }
-        int low = 0;
+        int low = 0; // a binary search over the steps of the scale
         int high = CpuScale.AVERAGES.steps() - 1;
         while (low < high) {
             int middle = (low + high) / 2;
-            int above = 0;
+            int spansAbove = 0;
             for (int i = 0; i < size; i++) {
-                above += (spans[i] & 0xff) > middle ? 1 : 0;
+                spansAbove += (spans[i] & 0xff) > middle ? 1 : 0;
             }
-            if (above <= share * size) {
+            if (spansAbove <= share * size) {
                 high = middle;
             } else {
                 low = middle + 1;
