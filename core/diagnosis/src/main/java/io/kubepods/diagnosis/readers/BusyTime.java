@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Remembers when a cgroup last used enough CPU to delay others. */
 final class BusyTime {
-    /** In five seconds, this is as much as 250 ms on four CPUs. */
+    /** The use from which a cgroup is busy. In five seconds, it is as much as 250 ms on four CPUs. */
     private static final double BUSY_CORES = 0.2;
 
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(Delay.MINUTES);
@@ -13,8 +13,8 @@ final class BusyTime {
     private boolean isRecent;
     private long busyAt;
 
-    /** @param cores its latest use; NaN if unknown */
-    boolean isRecent(long now, double cores) {
+    /** Records the latest use (NaN if unknown). Returns true if the cgroup was busy in the last 15 minutes. */
+    boolean update(long now, double cores) {
         busyAt = cores >= BUSY_CORES ? now : busyAt;
         isRecent = cores >= BUSY_CORES || (isRecent && now - busyAt < KEPT_NANOS);
         return isRecent;

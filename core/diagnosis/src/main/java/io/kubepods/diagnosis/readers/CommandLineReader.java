@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
  * namespace gets one thread at a time, so that it cannot block the others.
  */
 final class CommandLineReader {
-    /** A class path can be long. */
+    /** The most bytes to read of one command line. A class path can be long. */
     private static final int MAX_BYTES = 128 << 10;
 
     static final int MAX_THREADS = 8;
 
-    private static final int MAX_WAITING = 1_024;
+    private static final int MAX_QUEUE_LENGTH = 1_024;
 
     private static final int MAX_WAITING_NAMESPACES = 1_024;
 
     private final Path procfs;
 
-    /** Has an entry while a thread works for the namespace. */
+    /** The processes to read, by Kubernetes namespace. An entry exists while a thread works for the namespace. */
     private final Map<String, Queue<RuntimeProcess>> waiting = new HashMap<>();
 
     private Executor threads = pool();
@@ -47,7 +47,7 @@ final class CommandLineReader {
         this.procfs = procfs;
     }
 
-    /** Idle threads end, so there is nothing to close. */
+    /** Creates the threads. Idle threads exit, so there is nothing to close. */
     private static Executor pool() {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 MAX_THREADS,
@@ -68,11 +68,11 @@ final class CommandLineReader {
         threads = executor;
     }
 
-    /** Drops the request if too many are waiting. */
+    /** Queues a read that will set the process's command line. Drops the request if too many are waiting. */
     synchronized void request(RuntimeProcess process, String namespace) {
         Queue<RuntimeProcess> queue = waiting.computeIfAbsent(namespace, _ -> new ArrayDeque<>());
         boolean isIdle = queue.isEmpty();
-        if (queue.size() < MAX_WAITING) {
+        if (queue.size() < MAX_QUEUE_LENGTH) {
             queue.add(process);
         }
         if (isIdle) {
@@ -85,7 +85,7 @@ final class CommandLineReader {
     }
 
     private void readAll(String namespace, Queue<RuntimeProcess> queue) {
-        for (RuntimeProcess next = first(queue); next != null; next = afterFirst(namespace, queue)) {
+        for (RuntimeProcess next = first(queue); next != null; next = advance(namespace, queue)) {
             Map<Option, Double> options = read(next.pid());
             if (options != null) {
                 next.setCommandLine(options);
@@ -97,7 +97,7 @@ final class CommandLineReader {
         return queue.peek();
     }
 
-    private synchronized @Nullable RuntimeProcess afterFirst(String namespace, Queue<RuntimeProcess> queue) {
+    private synchronized @Nullable RuntimeProcess advance(String namespace, Queue<RuntimeProcess> queue) {
         queue.remove();
         if (queue.isEmpty()) {
             waiting.remove(namespace);

@@ -22,12 +22,12 @@ public final class ContainerDiagnostics {
     private final RuntimeState runtime = new RuntimeState();
     private @Nullable Forecast forecast;
 
-    /** Its CPU use while any container waited: after its first minutes, and in them. */
+    /** The container's CPU use while any container waited for CPUs: after its first minutes, and in them. */
     final ShortageUse useInShortage = new ShortageUse();
 
     final ShortageUse useAtStart = new ShortageUse();
 
-    Waits waits = new Waits(false, 0);
+    Waits waits = new Waits(/* isSeenFromBirth= */ false, /* now= */ 0);
 
     @Nullable
     LimitsTrack limits;
@@ -35,10 +35,10 @@ public final class ContainerDiagnostics {
     @Nullable
     FloorHistory floor;
 
-    /** The highest count of OOM kills that the floor has seen. */
+    /** The container's highest count of OOM kills so far. When it rises, the floor's trend starts again. */
     long kills = Value.ABSENT;
 
-    /** A sandbox has none. */
+    /** Created at its first use, because a sandbox needs none. */
     private @Nullable UsageObserver usage;
 
     private ContainerDiagnostics(ContainerState container) {
@@ -46,8 +46,8 @@ public final class ContainerDiagnostics {
     }
 
     public static ContainerDiagnostics of(ContainerState container) {
-        if (container.attachment() instanceof ContainerDiagnostics observed) {
-            return observed;
+        if (container.attachment() instanceof ContainerDiagnostics attached) {
+            return attached;
         }
         ContainerDiagnostics created = new ContainerDiagnostics(container);
         container.attach(created);
@@ -69,7 +69,7 @@ public final class ContainerDiagnostics {
         return limits == null ? null : limits.sharedMemory;
     }
 
-    /** From the last sample; null unless its memory grows towards a limit. */
+    /** Returns the forecast of the last sample; null unless the container's memory grows towards a limit. */
     public @Nullable Forecast forecast() {
         return forecast;
     }
@@ -91,11 +91,11 @@ public final class ContainerDiagnostics {
     /** Returns true if no option of its runtime can keep the container below this limit. {@link MemoryBound#isBypassed} has the rule. */
     public boolean bypassesBound(long limitBytes) {
         CgroupSample sample = container.cgroup().sample();
-        long kernel = sample.statOrZero(MemoryStat.KERNEL) - sample.statOrZero(MemoryStat.SLAB_RECLAIMABLE);
-        return MemoryBound.isBypassed(runtimeFacts(), sample.statOrZero(MemoryStat.SHMEM), kernel, limitBytes);
+        long kernelBytes = sample.statOrZero(MemoryStat.KERNEL) - sample.statOrZero(MemoryStat.SLAB_RECLAIMABLE);
+        return MemoryBound.isBypassed(runtimeFacts(), sample.statOrZero(MemoryStat.SHMEM), kernelBytes, limitBytes);
     }
 
-    /** The lowest values of its memory over time, which show a leak. Null before its memory was read, and for a sandbox. */
+    /** Returns the lowest memory over time, which shows a leak; null before the first read, and for a sandbox. */
     public @Nullable FloorHistory floor() {
         return floor;
     }

@@ -34,8 +34,8 @@ final class CpuNeeds {
                 now, container.usageMicros(), container.throttling().stalled().micros());
         if (observer.cpu().isContentionDue()) {
             // A higher request does not help against steal time.
-            double waiting = container.contention();
-            observer.cpu().contention(waiting <= host.waitingByStealTime() ? 0 : waiting);
+            double waitingShare = container.contention();
+            observer.cpu().contention(waitingShare <= host.waitingByStealTime() ? 0 : waitingShare);
         }
     }
 }

@@ -21,9 +21,9 @@ public final class DiagnosisReaders {
     private final LimitsReader limits;
     private final RuntimeFinder finder;
     private final RuntimeWatcher runtimes;
-    private final CpuNeeds cpu;
+    private final CpuNeeds cpuNeeds;
     private final CpuUsers cpuUsers;
-    private final MemoryNeeds memory;
+    private final MemoryNeeds memoryNeeds;
     private final PeriodSampler periods;
     private final WaitsReader waits;
     private final DiskUsers disks;
@@ -39,9 +39,9 @@ public final class DiagnosisReaders {
         limits = new LimitsReader(kernel.posix(), kernel.values(), kernel.directories(), kernel.procfs());
         finder = new RuntimeFinder(kernel.values(), kernel.procfs());
         runtimes = new RuntimeWatcher(kernel.values(), finder, kernel.procfs());
-        cpu = new CpuNeeds(model, node.host());
+        cpuNeeds = new CpuNeeds(model, node.host());
         cpuUsers = new CpuUsers(model, node.cgroups());
-        memory = new MemoryNeeds(node.cgroups());
+        memoryNeeds = new MemoryNeeds(node.cgroups());
         periods = new PeriodSampler(node.cgroups());
         waits = new WaitsReader(model, node.cgroups(), node.memories());
         disks = new DiskUsers(kernel.values(), node.cgroups(), kernel.procfs());
@@ -65,52 +65,53 @@ public final class DiagnosisReaders {
         return finder;
     }
 
-    /** For simulated time, in which a tick waits for its files. */
+    /** Replaces the threads that read command lines. For simulated time, in which a tick waits for its files. */
     public void readCommandLinesOn(Executor executor) {
         runtimes.readCommandLinesOn(executor);
     }
 
-    /** @param observed null if the cgroup is no container */
-    public void add(Cgroup cgroup, @Nullable ContainerDiagnostics observed, long now) {
+    /** Registers a new cgroup with the readers. {@code diagnostics} is null if the cgroup is no container. */
+    public void add(Cgroup cgroup, @Nullable ContainerDiagnostics diagnostics, long now) {
         if (cgroup.role() == CgroupName.Role.POD || MemoryReader.mayBeService(cgroup)) {
             disks.add(cgroup);
         }
-        if (observed == null) {
+        if (diagnostics == null) {
             cpuUsers.add(cgroup);
             limits.add(cgroup);
         } else {
-            limits.add(observed, now);
-            runtimes.add(observed, now);
-            waits.add(observed, tickedAt);
+            limits.add(diagnostics, now);
+            runtimes.add(diagnostics, now);
+            waits.add(diagnostics, tickedAt);
         }
     }
 
+    /** Takes the next reading of CPU use in periods of 100 ms. Returns the nanoseconds until the next call. */
     public long samplePeriods() {
         return periods.sample(node.model().containers(), node.nanos());
     }
 
-    /** See {@link MemoryListener#afterMemoryRead}. */
+    /** Passes on a read of a container's memory files. {@link MemoryListener#afterMemoryRead} has the parameters. */
     public void addMemory(
-            ContainerDiagnostics observed, MemoryListener.Files files, CgroupSample sample, long workingSet, long cache, long now) {
+            ContainerDiagnostics diagnostics, MemoryListener.Files files, CgroupSample sample, long workingSet, long cache, long now) {
         if (files == MemoryListener.Files.FULL) {
-            memory.add(observed, sample, now);
+            memoryNeeds.add(diagnostics, sample, now);
         }
-        if (files != MemoryListener.Files.USAGE && observed.limits != null) {
-            observed.limits.addMemory(sample, now);
+        if (files != MemoryListener.Files.USAGE && diagnostics.limits != null) {
+            diagnostics.limits.addMemory(sample, now);
         }
         if (workingSet >= 0) {
-            observed.usage().memory().between(now, workingSet, workingSet - cache);
-            observed.runtime().setUsedBytes(workingSet - cache);
-            floors.add(observed, workingSet - cache, now);
+            diagnostics.usage().memory().between(now, workingSet, workingSet - cache);
+            diagnostics.runtime().setUsedBytes(workingSet - cache);
+            floors.add(diagnostics, workingSet - cache, now);
         }
     }
 
     public void tick(long now) {
-        cpu.tick(tickedAt, now);
+        cpuNeeds.tick(tickedAt, now);
         tickedAt = now;
-        double waited = node.longestCpuWait().getAsDouble();
-        if (!Double.isNaN(waited)) {
-            cpuUsers.addWait(now, waited);
+        double longestWaitSeconds = node.longestCpuWait().getAsDouble();
+        if (!Double.isNaN(longestWaitSeconds)) {
+            cpuUsers.addWait(now, longestWaitSeconds);
         }
         if (waits.tick(now)) {
             disks.update(waits.doesAnyWaitForIo(), now);
@@ -119,6 +120,7 @@ public final class DiagnosisReaders {
         runtimes.tick(now);
     }
 
+    /** Reads for a scrape or a report. {@code isNew} is false if the previous sample was still recent enough. */
     public void readForSample(Set<Extra> due, boolean isNew, long now) {
         if (isNew) {
             sampledAt = now;
@@ -132,10 +134,10 @@ public final class DiagnosisReaders {
 
     public void readForChecks(PodState pod) {
         for (ContainerState container : pod.containers()) {
-            ContainerDiagnostics observed = ContainerDiagnostics.of(container);
-            waits.readWithoutHistory(observed, sampledAt);
-            if (observed.limits != null) {
-                limits.readSharedMemory(observed.limits, sampledAt);
+            ContainerDiagnostics diagnostics = ContainerDiagnostics.of(container);
+            waits.readWithoutHistory(diagnostics, sampledAt);
+            if (diagnostics.limits != null) {
+                limits.readSharedMemory(diagnostics.limits, sampledAt);
             }
         }
     }

@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class DiskStats {
-    private static final int NAME = 2;
-    private static final int READS = 3;
-    private static final int SECTORS_READ = 5;
-    private static final int WRITES = 7;
-    private static final int SECTORS_WRITTEN = 9;
-    private static final int BUSY_MILLIS = 12;
+    private static final int NAME_COLUMN = 2;
+    private static final int READS_COLUMN = 3;
+    private static final int SECTORS_READ_COLUMN = 5;
+    private static final int WRITES_COLUMN = 7;
+    private static final int SECTORS_WRITTEN_COLUMN = 9;
+    private static final int BUSY_MILLIS_COLUMN = 12;
     private static final int SECTOR_BYTES = 512;
 
     record Disk(String name, Traffic traffic) {}
 
     private final KernelFile file;
     private final List<Disk> disks = new ArrayList<>();
-    private final long[] columns = new long[BUSY_MILLIS + 1];
+    private final long[] columns = new long[BUSY_MILLIS_COLUMN + 1];
     private final long[] reading = new long[Traffic.COUNTERS];
     private byte[] text = {};
 
@@ -41,6 +41,7 @@ final class DiskStats {
         file = new KernelFile(new KernelDirectory(procfs), new KernelFile.Name("diskstats"), KernelFile.Use.IN_PIECES);
     }
 
+    /** Reads the file, adds each line to its disk, and forgets the disks that are gone. */
     void read(ValueReader reader, long now) {
         int size = 0;
         int length;
@@ -63,14 +64,15 @@ final class DiskStats {
         }
     }
 
-    private boolean parse(int line, int end, long now) {
+    /** Adds one line of the text to its disk. Returns false if the line is malformed. */
+    private boolean parse(int lineStart, int lineEnd, long now) {
         int nameFrom = 0;
         int nameTo = 0;
-        for (int column = 0, at = line; column < columns.length; column++) {
-            int from = InterfaceFile.skipBlanks(text, at, end);
-            at = InterfaceFile.endOfWord(text, from, end);
+        for (int column = 0, at = lineStart; column < columns.length; column++) {
+            int from = InterfaceFile.skipBlanks(text, at, lineEnd);
+            at = InterfaceFile.endOfWord(text, from, lineEnd);
             columns[column] = Value.parse(text, from, at);
-            if (column == NAME) {
+            if (column == NAME_COLUMN) {
                 nameFrom = from;
                 nameTo = at;
             } else if (!Value.isNumber(columns[column])) {
@@ -83,10 +85,10 @@ final class DiskStats {
             disk = new Disk(new String(text, nameFrom, nameTo - nameFrom, StandardCharsets.UTF_8), new Traffic(device));
             disks.add(disk);
         }
-        reading[Traffic.READ] = SECTOR_BYTES * columns[SECTORS_READ];
-        reading[Traffic.WRITTEN] = SECTOR_BYTES * columns[SECTORS_WRITTEN];
-        reading[Traffic.REQUESTS] = columns[READS] + columns[WRITES];
-        reading[Traffic.BUSY_MILLIS] = columns[BUSY_MILLIS];
+        reading[Traffic.READ] = SECTOR_BYTES * columns[SECTORS_READ_COLUMN];
+        reading[Traffic.WRITTEN] = SECTOR_BYTES * columns[SECTORS_WRITTEN_COLUMN];
+        reading[Traffic.REQUESTS] = columns[READS_COLUMN] + columns[WRITES_COLUMN];
+        reading[Traffic.BUSY_MILLIS] = columns[BUSY_MILLIS_COLUMN];
         disk.traffic.add(now, reading);
         return true;
     }

@@ -26,15 +26,15 @@ final class DiskUsers {
     private static final CgroupFile[] FILES = {CgroupFile.IO_STAT};
     private static final long[] ZERO = new long[Traffic.COUNTERS];
 
-    /** The main user has at least this share of the disk's load. */
-    private static final double MOST = 2.0 / 3;
+    /** The share of a disk's load that makes a pod or service its main user. A load is a {@link Traffic#load}. */
+    private static final double MAIN_USER_SHARE = 2.0 / 3;
 
-    /** Less keeps no disk busy. */
+    /** The lowest load that can keep a disk busy, in bytes per second. */
     private static final double MIN_LOAD = 4 << 20;
 
-    private static final double MIN_BUSY = 0.5;
+    private static final double MIN_BUSY_SHARE = 0.5;
 
-    /** A privileged pod can create any number of services. */
+    /** The most pods and services to track. A privileged pod can create any number of services. */
     private static final int MAX_USERS = 2_048;
 
     /** The kernel does not say for which disk a pod waits. A disk with less than this share of its requests is unlikely. */
@@ -47,7 +47,7 @@ final class DiskUsers {
     private final CgroupSample sample = new CgroupSample();
     private final long[] reading = new long[Traffic.COUNTERS];
 
-    /** By device. Computed when a report asks, and valid until the next read. */
+    /** The main user of each device. Computed when a report asks, and valid until the next read. */
     private final Map<Integer, Optional<User>> mainUsers = new HashMap<>();
 
     private boolean isReading;
@@ -87,7 +87,7 @@ final class DiskUsers {
         machine = new DiskStats(procfs);
     }
 
-    /** @param cgroup of a pod or a system service */
+    /** Starts to track the cgroup of a pod or a system service. */
     void add(Cgroup cgroup) {
         if (users.size() < MAX_USERS) {
             users.add(new User(cgroup, isReading && cgroup.isSeenFromBirth()));
@@ -100,7 +100,7 @@ final class DiskUsers {
         }
     }
 
-    /** Call every ten seconds. */
+    /** Reads all traffic if any container waits for I/O, and otherwise forgets it. Call every ten seconds. */
     void update(boolean doesAnyWait, long now) {
         mainUsers.clear();
         if (doesAnyWait) {
@@ -152,19 +152,19 @@ final class DiskUsers {
         if (!isReading) {
             return null;
         }
-        List<Traffic> used = users.stream()
+        List<Traffic> podDisks = users.stream()
                 .filter(user -> user.cgroup == pod)
                 .flatMap(user -> user.disks.stream())
                 .filter(disk -> requests(disk) > 0)
                 .sorted(Comparator.comparingDouble(DiskUsers::requests).reversed())
                 .toList();
-        for (Traffic disk : used) {
+        for (Traffic disk : podDisks) {
             User main = mainUsers.computeIfAbsent(disk.device, this::mainUser).orElse(null);
-            if (main != null && requests(disk) >= MIN_SHARE_OF_REQUESTS * requests(used.getFirst())) {
+            if (main != null && requests(disk) >= MIN_SHARE_OF_REQUESTS * requests(podDisks.getFirst())) {
                 Counters traffic = Objects.requireNonNull(main.find(disk.device)).counters;
                 return new Host.BusyDisk(
                         name(disk.device),
-                        busy(disk.device),
+                        busyShare(disk.device),
                         names.apply(main.cgroup),
                         main.cgroup == pod,
                         Math.round(traffic.rate(Traffic.READ)),
@@ -181,20 +181,21 @@ final class DiskUsers {
 
     private Optional<User> mainUser(int device) {
         DiskStats.Disk disk = machine.find(device);
-        Double busy = busy(device);
-        double ofUsers = users.stream().mapToDouble(user -> user.load(device)).sum();
-        double least = Math.max(
+        Double busyShare = busyShare(device);
+        double usersLoad = users.stream().mapToDouble(user -> user.load(device)).sum();
+        double minLoad = Math.max(
                 MIN_LOAD,
-                MOST * Math.max(ofUsers, disk == null ? 0 : disk.traffic().load()));
+                MAIN_USER_SHARE * Math.max(usersLoad, disk == null ? 0 : disk.traffic().load()));
         return users.stream()
-                .filter(user -> user.load(device) >= least && (busy == null || busy >= MIN_BUSY))
+                .filter(user -> user.load(device) >= minLoad && (busyShare == null || busyShare >= MIN_BUSY_SHARE))
                 .findFirst();
     }
 
-    private @Nullable Double busy(int device) {
+    /** Returns the share of the time in which the disk was busy; null if unknown. */
+    private @Nullable Double busyShare(int device) {
         DiskStats.Disk disk = machine.find(device);
-        double millis = disk == null ? Double.NaN : disk.traffic().counters.rate(Traffic.BUSY_MILLIS);
-        return Double.isNaN(millis) ? null : Math.min(1, millis / 1e3);
+        double busyMillis = disk == null ? Double.NaN : disk.traffic().counters.rate(Traffic.BUSY_MILLIS);
+        return Double.isNaN(busyMillis) ? null : Math.min(1, busyMillis / 1e3);
     }
 
     private String name(int device) {

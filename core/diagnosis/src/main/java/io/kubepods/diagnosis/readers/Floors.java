@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the {@link FloorHistory} of each container. It reads no file. */
+/** Keeps each container's {@link FloorHistory}: its lowest unreclaimable memory over time. It reads no file. */
 public final class Floors {
-    private static final int STEPS = 24;
+    private static final int GRAPH_POINTS = 24;
 
     private final NodeModel model;
     private final FloorHistories histories = new FloorHistories();
@@ -24,29 +24,30 @@ public final class Floors {
         this.model = model;
     }
 
-    void add(ContainerDiagnostics observed, long unreclaimable, long now) {
-        ContainerState container = observed.container();
+    /** Adds a container's unreclaimable bytes to its history. After an OOM kill, the trend starts again. */
+    void add(ContainerDiagnostics diagnostics, long unreclaimable, long now) {
+        ContainerState container = diagnostics.container();
         if (container.isSandbox()) {
-            observed.floor = null;
+            diagnostics.floor = null;
             return;
         }
-        FloorHistory floor = observed.floor == null ? histories.open(container.id(), now) : observed.floor;
-        observed.floor = floor;
+        FloorHistory floor = diagnostics.floor == null ? histories.open(container.id(), now) : diagnostics.floor;
+        diagnostics.floor = floor;
         long kills = container.cgroup().sample().memoryEvents(MemoryEvents.OOM_KILL);
-        if (observed.kills != Value.ABSENT && kills > observed.kills) {
+        if (diagnostics.kills != Value.ABSENT && kills > diagnostics.kills) {
             floor.startAgain();
         }
-        observed.kills = Math.max(observed.kills, kills);
+        diagnostics.kills = Math.max(diagnostics.kills, kills);
         floor.add(now, unreclaimable);
     }
 
-    /** Returns null unless the trend is older than the history of the container's memory. */
+    /** Returns the floor during the trend; null without a trend that outlasts the ten minutes of the memory history. */
     static @Nullable Series graph(@Nullable FloorHistory floor, @Nullable Trend trend) {
         if (floor == null || trend == null || trend.seconds() <= Series.SECONDS) {
             return null;
         }
-        int step = (int) (trend.seconds() / (STEPS - 1));
-        int[] ages = IntStream.range(0, STEPS).map(i -> (STEPS - 1 - i) * step).toArray();
+        int stepSeconds = (int) (trend.seconds() / (GRAPH_POINTS - 1));
+        int[] ages = IntStream.range(0, GRAPH_POINTS).map(i -> (GRAPH_POINTS - 1 - i) * stepSeconds).toArray();
         return new Series(ages, floor.before(ages));
     }
 

@@ -22,8 +22,9 @@ import java.util.List;
 /**
  * Decides when open files, refused threads and /dev/shm are read. A report reads all of them.
  *
- * <p>The record of an end needs the open files from before it. So ticks count those of one process in each container, with one system call. A
- * search for that process follows the container's start, and then a scrape every five minutes.
+ * <p>The record of a termination needs the open files from before it. So ticks <em>count</em> those of one process in
+ * each container, with one system call. A <em>search</em> finds that process: the one closest to its limit. Searches
+ * follow the container's start, and then a scrape every five minutes.
  * A burst of open files just before a termination can be missed, because it may fall between two counts.
  */
 final class LimitsReader {
@@ -33,7 +34,7 @@ final class LimitsReader {
     private static final long CALM_COUNT_NANOS = 10 * SECOND;
 
     /** A process with so many free descriptors is counted once a minute. */
-    private static final long MANY_FREE = 50_000;
+    private static final long MANY_FREE_FILES = 50_000;
 
     private static final int SEARCHES_PER_TICK = 4;
     private static final int SEARCHES_PER_SCRAPE = 64;
@@ -53,23 +54,23 @@ final class LimitsReader {
         sharedMemory = new SharedMemoryReader(posix, values, procfs);
     }
 
-    void add(ContainerDiagnostics observed, long now) {
-        ContainerState container = observed.container();
+    void add(ContainerDiagnostics diagnostics, long now) {
+        ContainerState container = diagnostics.container();
         LimitsTrack track = new LimitsTrack(container, refusals.add(container.cgroup(), container));
         track.earlySearches = container.cgroup().isSeenFromBirth() ? 2 : 0;
         track.searchDueAt = now + FIRST_SEARCH_NANOS;
         tracks.add(track);
-        observed.limits = track;
+        diagnostics.limits = track;
     }
 
-    /** For a cgroup that is no container. */
+    /** Starts to count refused threads for the cgroup of a pod, or of all pods. Ignores other cgroups. */
     void add(Cgroup cgroup) {
         if (cgroup.role() == CgroupName.Role.POD || cgroup.role() == CgroupName.Role.KUBEPODS) {
             refusals.add(cgroup, null);
         }
     }
 
-    /** Call before the measurements of a removed container are kept. */
+    /** Stops tracking a removed cgroup. Call before the measurements of its container are kept. */
     void remove(Cgroup cgroup, long now) {
         tracks.removeIf(track -> track.container.cgroup() == cgroup);
         refusals.remove(cgroup, now);
@@ -78,23 +79,23 @@ final class LimitsReader {
     void tick(boolean hasPidsEvent, long now) {
         refusals.tick(hasPidsEvent, now);
         files.beginRound(false);
-        int searches = SEARCHES_PER_TICK;
+        int searchesLeft = SEARCHES_PER_TICK;
         for (int i = 0; i < tracks.size(); i++) {
             LimitsTrack track = tracks.get(i);
-            if (track.earlySearches > 0 && now - track.searchDueAt >= 0 && searches-- > 0) {
-                search(track, now);
-                track.searchDueAt = now + (--track.earlySearches > 0 ? SECOND_SEARCH_NANOS : Recheck.MINUTE);
-            } else if (track.descriptors != null
-                    && now - track.countDueAt >= 0
-                    && count(track, now)
-                    && searches-- > 0) {
-                search(track, now);
+            boolean isCountDue = track.descriptors != null && now - track.countDueAt >= 0;
+            if (track.earlySearches > 0 && now - track.searchDueAt >= 0 && searchesLeft-- > 0) {
+                findFullestProcess(track, now);
+                track.earlySearches--;
+                track.searchDueAt = now + (track.earlySearches > 0 ? SECOND_SEARCH_NANOS : Recheck.MINUTE);
+            } else if (isCountDue && recount(track, now) && searchesLeft-- > 0) {
+                findFullestProcess(track, now);
             }
         }
     }
 
-    /** Returns true if the count must be confirmed: the process may have raised its limit, or another one may have its number now. */
-    private boolean count(LimitsTrack track, long now) {
+    /** Counts the open files. Returns true, without recording the count, if it has just reached 90 % of the limit. */
+    private boolean recount(LimitsTrack track, long now) {
+        // A search must confirm that: the process may have raised its limit, or another process may have its pid.
         KernelFile descriptors = track.descriptors;
         Limits.OpenFiles fullest = track.fullest;
         long count = descriptors == null ? Value.ABSENT : posix.size(descriptors);
@@ -105,26 +106,27 @@ final class LimitsReader {
         if (count >= 0.9 * fullest.limit() && track.openFiles < 0.9 * fullest.limit()) {
             return true;
         }
-        counted(track, count, fullest.limit(), now);
+        recordCount(track, count, fullest.limit(), now);
         return false;
     }
 
-    private static void counted(LimitsTrack track, long count, long limit, long now) {
+    private static void recordCount(LimitsTrack track, long count, long limit, long now) {
         long free = limit - count;
-        boolean isClose = free < limit / 2 || free < 10 * (count - track.openFiles);
-        track.countDueAt = now + (isClose ? 0 : free > MANY_FREE ? Recheck.MINUTE : CALM_COUNT_NANOS);
+        boolean isNearLimit = free < limit / 2 || free < 10 * (count - track.openFiles);
+        long calmNanos = free > MANY_FREE_FILES ? Recheck.MINUTE : CALM_COUNT_NANOS;
+        track.countDueAt = now + (isNearLimit ? 0 : calmNanos);
         track.openFiles = count;
         track.countedAt = now;
     }
 
     void readForScrape(long now) {
         files.beginRound(false);
-        int searches = SEARCHES_PER_SCRAPE;
-        for (int i = 0; i < tracks.size() && searches > 0; i++) {
+        int searchesLeft = SEARCHES_PER_SCRAPE;
+        for (int i = 0; i < tracks.size() && searchesLeft > 0; i++) {
             LimitsTrack track = tracks.get(i);
             if (track.earlySearches == 0 && now - track.searchDueAt >= 0) {
-                searches -= track.container.isSandbox() ? 0 : 1;
-                search(track, now);
+                searchesLeft -= track.container.isSandbox() ? 0 : 1;
+                findFullestProcess(track, now);
                 track.searchDueAt = now + Recheck.FIVE_MINUTES;
             }
         }
@@ -134,13 +136,13 @@ final class LimitsReader {
         refusals.readAll(now);
         files.beginRound(true);
         for (LimitsTrack track : tracks) {
-            search(track, now);
+            findFullestProcess(track, now);
             track.zombies = mayLackThreads(track) ? zombies.count(track.container.processes(), now) : null;
             readSharedMemory(track, now);
         }
     }
 
-    /** Half of a limit is enough, because a program may end at its first refusal. */
+    /** Returns true after a refused thread, or from half of a pids.max on. A program may exit at its first refusal. */
     private static boolean mayLackThreads(LimitsTrack track) {
         long threads = track.container.cgroup().sample().single(CgroupFile.PIDS_CURRENT);
         for (Cgroup each = track.container.processes(); each != null; each = each.parent()) {
@@ -152,7 +154,7 @@ final class LimitsReader {
         return track.refusals.last() != null;
     }
 
-    /** Call for a report, after the pod's memory.stat was read. */
+    /** Updates the use of /dev/shm if it may have changed. Call for a report, after the pod's memory.stat was read. */
     void readSharedMemory(LimitsTrack track, long now) {
         InitProcess init = track.container.init();
         Cgroup pod = track.container.cgroup().parent();
@@ -171,7 +173,7 @@ final class LimitsReader {
         track.shmemOfPod = shmem;
     }
 
-    private void search(LimitsTrack track, long now) {
+    private void findFullestProcess(LimitsTrack track, long now) {
         if (track.container.isSandbox()) {
             return;
         }
@@ -186,7 +188,7 @@ final class LimitsReader {
                     found.count(),
                     found.limit(),
                     found.hardLimit() < 0 ? null : found.hardLimit());
-            counted(track, found.count(), found.limit(), now);
+            recordCount(track, found.count(), found.limit(), now);
         }
     }
 }

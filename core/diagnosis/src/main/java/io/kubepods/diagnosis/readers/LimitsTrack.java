@@ -12,36 +12,36 @@ import io.kubepods.measure.node.ContainerState;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What the {@link LimitsReader} keeps of one container. */
+/** The open files, refused threads and shared memory of one container, as {@link LimitsReader} last read them. */
 final class LimitsTrack {
-    /** A program may take so long to end after its files have run out. */
+    /** The oldest count that a termination's record shows. A program may take this long to exit without files. */
     private static final long FILES_BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Pages are written back without a change of memory.current, so an older amount may be wrong. */
+    /** The oldest amount of unwritten pages to show. Pages are written back without a change of memory.current. */
     private static final long UNWRITTEN_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     final ContainerState container;
     final ThreadRefusals.Counter refusals;
 
-    /** The process that was closest to its limit in the last search. Its count may be newer. */
+    /** The process that was closest to its limit in the last search. {@link #openFiles} has its latest count. */
     Limits.@Nullable OpenFiles fullest;
 
-    /** False if the last search found no process. The count stays for the record of the end. */
+    /** False if the last search found no process. The count stays for the record of the termination. */
     boolean isFullestRunning;
 
     long openFiles;
     long countedAt;
 
-    /** Its /proc/PID/fd; null if the kernel does not give the count as the size. */
+    /** The fullest process's /proc/PID/fd; null if the kernel does not give the count as the size. */
     @Nullable
     KernelFile descriptors;
 
     @Nullable
-    String uncheckedFiles;
+    String uncheckedFiles; // why open files were not checked; otherwise null
 
     long countDueAt;
     long searchDueAt;
-    int earlySearches;
+    int earlySearches; // the searches that are still to follow the container's start
 
     @Nullable
     SharedMemory sharedMemory;
@@ -57,9 +57,9 @@ final class LimitsTrack {
     @Nullable
     Long zombies;
 
-    private long shmem = Value.ABSENT;
-    private long unwritten = Value.ABSENT;
-    private long statAt;
+    private long shmemBytes = Value.ABSENT;
+    private long unwrittenBytes = Value.ABSENT;
+    private long memoryReadAt;
 
     LimitsTrack(ContainerState container, ThreadRefusals.Counter refusals) {
         this.container = container;
@@ -69,9 +69,9 @@ final class LimitsTrack {
     void addMemory(CgroupSample sample, long now) {
         long dirty = sample.memoryStat(MemoryStat.FILE_DIRTY);
         if (dirty >= 0) {
-            shmem = sample.memoryStat(MemoryStat.SHMEM);
-            unwritten = dirty + Math.max(0, sample.memoryStat(MemoryStat.FILE_WRITEBACK));
-            statAt = now;
+            shmemBytes = sample.memoryStat(MemoryStat.SHMEM);
+            unwrittenBytes = dirty + Math.max(0, sample.memoryStat(MemoryStat.FILE_WRITEBACK));
+            memoryReadAt = now;
         }
     }
 
@@ -87,6 +87,7 @@ final class LimitsTrack {
                 zombies);
     }
 
+    /** Returns the values for the record of a termination. Open files and unwritten pages must be recent. */
     Limits beforeEnd(long now) {
         return new Limits(
                 now - countedAt <= FILES_BEFORE_END_NANOS ? files() : null,
@@ -94,8 +95,8 @@ final class LimitsTrack {
                 null,
                 null,
                 refusals.last(),
-                shmem > 0 ? shmem : null,
-                unwritten > 0 && now - statAt <= UNWRITTEN_NANOS ? unwritten : null,
+                shmemBytes > 0 ? shmemBytes : null,
+                unwrittenBytes > 0 && now - memoryReadAt <= UNWRITTEN_NANOS ? unwrittenBytes : null,
                 zombies);
     }
 

@@ -32,7 +32,7 @@ public final class Measurer {
         this.disks = disks;
     }
 
-    /** Call after a sample. */
+    /** Returns the container's current measurements, without those of the machine. Call after a sample. */
     public static Measurements of(ContainerState container) {
         ContainerDiagnostics observed = ContainerDiagnostics.of(container);
         CgroupSample sample = container.cgroup().sample();
@@ -56,13 +56,13 @@ public final class Measurer {
                 observed.runtimeFacts());
     }
 
-    /** Leaves out the amounts of memory, because the last sample may be minutes old. */
+    /** Returns the measurements for a termination's record. Amounts of memory are left out: they may be minutes old. */
     public BeforeTermination beforeEnd(ContainerDiagnostics observed, long now) {
-        Measurements own = Measurements.beforeEnd(observed.container(), now);
+        Measurements ofExporter = Measurements.beforeEnd(observed.container(), now);
         Trend trend = observed.floor == null ? null : observed.floor.trendBeforeEnd();
         Measurements all = new Measurements(
-                own.container(),
-                own.cpu(),
+                ofExporter.container(),
+                ofExporter.cpu(),
                 memory(observed, new CgroupSample(), null, trend, null, null),
                 waiting(observed, Waits.Counter.IO_WAIT, CgroupFile.IO_PRESSURE),
                 hostOf(observed.container()),
@@ -71,7 +71,7 @@ public final class Measurer {
         return new BeforeTermination(all, Floors.graph(observed.floor, trend));
     }
 
-    /** What the machine does to this container now. */
+    /** Returns what the machine does to this container now, such as steal time and a busy disk. */
     public Host hostOf(ContainerState container) {
         Host.BusyDisk disk = disks.of(container.pod().cgroup(), user -> {
             PodState pod = model.podOf(user);
@@ -108,7 +108,7 @@ public final class Measurer {
                 historySeconds);
     }
 
-    /** Without a history, as in a command that runs once, this is the kernel's own average. */
+    /** Returns the share of the last minute in which all tasks waited; the kernel's average until a history exists. */
     private static @Nullable Double waiting(ContainerDiagnostics observed, Waits.Counter counter, CgroupFile file) {
         if (observed.waits.hasHistory()) {
             return Known.number(observed.waits.minute().share(counter));

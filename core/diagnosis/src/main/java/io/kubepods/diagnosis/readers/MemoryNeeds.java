@@ -19,7 +19,7 @@ final class MemoryNeeds {
 
     private final CgroupReader reader;
     private final long pageSize = PosixFiles.pageSize();
-    private final CgroupSample own = new CgroupSample();
+    private final CgroupSample extraFiles = new CgroupSample();
     private final MemoryUse use = new MemoryUse();
 
     MemoryNeeds(CgroupReader reader) {
@@ -27,31 +27,31 @@ final class MemoryNeeds {
     }
 
     /** Adds the memory files that were read now. */
-    void add(ContainerDiagnostics observed, CgroupSample sample, long now) {
-        ContainerState container = observed.container();
+    void add(ContainerDiagnostics diagnostics, CgroupSample sample, long now) {
+        ContainerState container = diagnostics.container();
         long usage = sample.single(CgroupFile.MEMORY_CURRENT);
         long active = sample.memoryStat(MemoryStat.ACTIVE_FILE);
         long inactive = sample.memoryStat(MemoryStat.INACTIVE_FILE);
         if (usage == Value.ABSENT || active == Value.ABSENT || inactive == Value.ABSENT) {
-            observed.usage().memory().skip(now);
+            diagnostics.usage().memory().skip(now);
             return;
         }
         Cgroup cgroup = container.cgroup();
-        boolean hasSwapPeak = reader.maySwap(cgroup) && reader.readInto(own, cgroup, SWAP_PEAK, now);
-        long swapPeak = hasSwapPeak ? own.single(CgroupFile.MEMORY_SWAP_PEAK) : 0;
-        long written = sample.coldCache() > MemoryObserver.FEW_BYTES ? written(container, now) : 0;
+        boolean hasSwapPeak = reader.maySwap(cgroup) && reader.readInto(extraFiles, cgroup, SWAP_PEAK, now);
+        long swapPeak = hasSwapPeak ? extraFiles.single(CgroupFile.MEMORY_SWAP_PEAK) : 0;
+        long written = sample.coldCache() > MemoryObserver.FEW_BYTES ? writtenBytes(container, now) : 0;
         use.update(sample, pageSize, swapPeak, written, container.limitHits());
-        observed.usage().memory().sample(now, use, cgroup.isSeenFromBirth());
+        diagnostics.usage().memory().sample(now, use, cgroup.isSeenFromBirth());
     }
 
-    /** The highest value of all disks, because a write to a logical volume also counts for the disk below it. */
-    private long written(ContainerState container, long now) {
-        long most = 0;
-        if (reader.readInto(own, container.cgroup(), DISKS, now)) {
-            for (int i = 0; i < own.ioStat().size(); i++) {
-                most = Math.max(most, own.ioStat().value(i, IoStat.Key.WBYTES));
+    /** Returns the bytes written to the most written disk. A sum would count a logical volume and its disk twice. */
+    private long writtenBytes(ContainerState container, long now) {
+        long highestBytes = 0;
+        if (reader.readInto(extraFiles, container.cgroup(), DISKS, now)) {
+            for (int i = 0; i < extraFiles.ioStat().size(); i++) {
+                highestBytes = Math.max(highestBytes, extraFiles.ioStat().value(i, IoStat.Key.WBYTES));
             }
         }
-        return most;
+        return highestBytes;
     }
 }

@@ -18,36 +18,38 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeriodSampler {
     private static final CgroupFile[] STAT = {CgroupFile.CPU_STAT};
-    private static final int AT_ONCE = 8;
+    /** The number of containers in one round. Each takes a {@link Place}. */
+    private static final int PLACES = 8;
     /** The places for containers that are busier than before. The others are left for regular turns. */
-    private static final int FOR_BUSIER = 4;
+    private static final int PLACES_FOR_BUSIER = 4;
 
     private static final long PERIOD_NANOS = 100_000_000L;
-    /** 4 s, so that sampling stays cheap on a node with 250 pods. Tests, which have less time, have shorter pauses. */
+    /** The pause between rounds: 4 s, so that sampling stays cheap with 250 pods. Tests have shorter pauses. */
     private static final long PAUSE_NANOS = UsageObserver.ENOUGH.toNanos() / 150;
 
     private final CgroupReader reader;
     private final CgroupSample sample = new CgroupSample();
-    private final Place[] places = new Place[AT_ONCE];
-    private int next;
+    private final Place[] places = new Place[PLACES];
+    private int lastTurn;
     /** The readings of the current round; 0 during a pause. */
     private int readings;
 
     private static final class Place {
         private final PeriodSamples samples = new PeriodSamples();
-        private @Nullable ContainerDiagnostics observed;
+        private @Nullable ContainerDiagnostics diagnostics;
         private @Nullable Cgroup cgroup;
     }
 
     PeriodSampler(CgroupReader reader) {
         this.reader = reader;
-        for (int i = 0; i < AT_ONCE; i++) {
+        for (int i = 0; i < PLACES; i++) {
             places[i] = new Place();
         }
     }
 
-    /** Returns the time until the next call, in nanoseconds. Takes the time of each reading, because the thread may wait between two. */
+    /** Reads the round's containers once, and returns the nanoseconds until the next call. */
     long sample(List<ContainerState> containers, LongSupplier clock) {
+        // The clock is asked for each reading, because the thread may wait between two.
         if (readings == 0 && !choose(containers)) {
             return PERIOD_NANOS + PAUSE_NANOS;
         }
@@ -62,55 +64,56 @@ final class PeriodSampler {
         }
         readings = 0;
         for (Place place : places) {
-            if (place.observed != null) {
-                place.samples.end(place.observed.usage());
+            if (place.diagnostics != null) {
+                place.samples.end(place.diagnostics.usage());
             }
-            place.observed = null;
+            place.diagnostics = null;
             place.cgroup = null;
         }
         return PERIOD_NANOS + PAUSE_NANOS;
     }
 
-    /** Call when a cgroup was deleted, so that its file is not opened again. */
+    /** Drops a deleted cgroup from the round, so that its file is not opened again. */
     void forget(Cgroup cgroup) {
         for (Place place : places) {
             if (place.cgroup == cgroup) {
-                place.observed = null;
+                place.diagnostics = null;
                 place.cgroup = null;
             }
         }
     }
 
-    /** Returns false if there is none. */
+    /** Chooses the containers of the next round. Returns false if there is none. */
     private boolean choose(List<ContainerState> containers) {
         int size = containers.size();
-        int used = 0;
-        for (int i = 1; i <= size && used < FOR_BUSIER; i++) {
-            ContainerDiagnostics observed = ContainerDiagnostics.of(containers.get((next + i) % size));
+        int taken = 0;
+        for (int i = 1; i <= size && taken < PLACES_FOR_BUSIER; i++) {
+            ContainerDiagnostics diagnostics = ContainerDiagnostics.of(containers.get((lastTurn + i) % size));
             boolean isBusier =
-                    !observed.container().isSandbox() && observed.usage().cpu().isBusierThanSampled();
-            used += isBusier && take(places[used], observed) ? 1 : 0;
+                    !diagnostics.container().isSandbox() && diagnostics.usage().cpu().isBusierThanSampled();
+            taken += isBusier && take(places[taken], diagnostics) ? 1 : 0;
         }
-        for (int i = 0; i < size && used < AT_ONCE; i++) {
-            next = next + 1 < size ? next + 1 : 0;
-            used += take(places[used], ContainerDiagnostics.of(containers.get(next))) ? 1 : 0;
+        for (int i = 0; i < size && taken < PLACES; i++) {
+            lastTurn = lastTurn + 1 < size ? lastTurn + 1 : 0;
+            taken += take(places[taken], ContainerDiagnostics.of(containers.get(lastTurn))) ? 1 : 0;
         }
-        return used > 0;
+        return taken > 0;
     }
 
-    private boolean take(Place place, ContainerDiagnostics observed) {
-        if (observed.container().isSandbox() || observed.usage().cpu().isIdle()) {
+    /** Puts the container into the place. Returns false for a sandbox, an idle container, or one that has a place. */
+    private boolean take(Place place, ContainerDiagnostics diagnostics) {
+        if (diagnostics.container().isSandbox() || diagnostics.usage().cpu().isIdle()) {
             return false;
         }
         for (Place other : places) {
-            if (other.observed == observed) {
+            if (other.diagnostics == diagnostics) {
                 return false;
             }
         }
-        place.observed = observed;
-        place.cgroup = observed.container().cpuLevel();
+        place.diagnostics = diagnostics;
+        place.cgroup = diagnostics.container().cpuLevel();
         place.samples.begin();
-        observed.usage().cpu().beginSamples();
+        diagnostics.usage().cpu().beginSamples();
         return true;
     }
 

@@ -16,21 +16,21 @@ import io.kubepods.measure.node.Reclaim.Rates;
 import io.kubepods.diagnosis.readers.Waits.Counter;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a {@link Reclaim} from a container's waits. */
+/** Makes a {@link Reclaim}, which says how a container was short of memory, from its hits of limits and its waits. */
 final class Reclaims {
     private Reclaims() {}
 
-    /** Returns null if the container was not short of memory. */
-    static @Nullable Reclaim of(ContainerDiagnostics observed) {
-        Waits waits = observed.waits;
-        return waits.hasHistory() ? of(waits.lastShortage(), waits.minute()) : ofLastSample(observed.container());
+    /** Returns the shortage in the last minute (without a history: by the last sample); null if there was none. */
+    static @Nullable Reclaim of(ContainerDiagnostics diagnostics) {
+        Waits waits = diagnostics.waits;
+        return waits.hasHistory() ? of(waits.lastShortage(), waits.minute()) : ofLastSample(diagnostics.container());
     }
 
-    /** Returns null if the container has not waited for memory. */
+    /** Returns the shortage of the last five minutes; null if the container has not waited for memory. */
     static @Nullable Lately lately(Waits waits) {
-        double waiting = waits.fiveMinutes().share(Counter.MEMORY_WAIT);
-        Reclaim reclaim = waiting > 0 ? of(waits.lastShortage(), waits.fiveMinutes()) : null;
-        return reclaim == null ? null : new Lately(waiting, reclaim);
+        double waitingShare = waits.fiveMinutes().share(Counter.MEMORY_WAIT);
+        Reclaim reclaim = waitingShare > 0 ? of(waits.lastShortage(), waits.fiveMinutes()) : null;
+        return reclaim == null ? null : new Lately(waitingShare, reclaim);
     }
 
     private static @Nullable Reclaim of(Waits.LastShortage last, Waits.Window waits) {
@@ -63,8 +63,8 @@ final class Reclaims {
                 0,
                 Math.max(own, sample.memoryEvents(MemoryEvents.MAX)) - own,
                 Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + localEvents(pod, MemoryEvents.HIGH));
-        double waiting = sample.pressure(CgroupFile.MEMORY_PRESSURE).fullLastMinute();
-        if (hits.own() + hits.pod() + hits.inner() + hits.high() == 0 && waiting == 0) {
+        double waitingShare = sample.pressure(CgroupFile.MEMORY_PRESSURE).fullLastMinute();
+        if (hits.own() + hits.pod() + hits.inner() + hits.high() == 0 && waitingShare == 0) {
             return null;
         }
         Amounts amounts = amounts(
@@ -91,11 +91,12 @@ final class Reclaims {
         return active < 0 || inactive < 0 ? Value.ABSENT : active + inactive;
     }
 
-    /** Returns 0 if there is no cgroup or no value. */
+    /** Returns a counter of memory.events.local; 0 if there is no cgroup or no value. */
     static long localEvents(@Nullable Cgroup cgroup, MemoryEvents key) {
         return cgroup == null ? 0 : Math.max(0, cgroup.sample().memoryEventsLocal(key));
     }
 
+    /** Returns the container's memory.high, or else its pod's. */
     static long high(ContainerState container) {
         long own = container.limit(CgroupFile.MEMORY_HIGH);
         return Value.isNumber(own) ? own : podLimit(container, CgroupFile.MEMORY_HIGH);

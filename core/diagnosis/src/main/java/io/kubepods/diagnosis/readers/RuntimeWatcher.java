@@ -24,58 +24,58 @@ import org.jspecify.annotations.Nullable;
  * A runtime that lives for less than a minute can be missed, because it may start and exit between two searches.
  */
 final class RuntimeWatcher {
-    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A script may start the runtime late, or run a helper on it first. So a new container is searched again whenever its age has doubled. */
+    /** How long a new container is young: it is then searched whenever its age has doubled. */
     private static final long YOUNG_NANOS = 4 * UsageObserver.MINUTE_NANOS;
 
     private static final long SEARCH_AGAIN_NANOS = 10 * UsageObserver.MINUTE_NANOS;
     private static final int SEARCHES_PER_TICK = 8;
 
-    /** Of one container. Further ones are usually equal workers. */
+    /** The most processes of one container whose options are read. Further ones are usually equal workers. */
     private static final int MAX_PROCESSES = 4;
 
-    /** A JVM collects much while its heap grows to its working size. */
+    /** The time before a new container's threads are measured. A JVM collects much while its heap grows. */
     private static final long START_NANOS = UsageObserver.MINUTE_NANOS;
 
     private static final long THREADS_INTERVAL_NANOS = UsageObserver.MINUTE_NANOS / 3;
 
-    /** Each takes about 10 µs. If many containers are busy, their intervals get longer. */
+    /** The budget for reads of threads, about 10 µs each. If many containers are busy, their intervals get longer. */
     private static final int THREAD_READS_PER_SECOND = 40;
 
     private static final int MAX_SAVED_READS = 25 * THREAD_READS_PER_SECOND;
 
     private static final class Watched {
-        final ContainerDiagnostics observed;
+        final ContainerDiagnostics diagnostics;
         final ContainerState container;
         final long seenAt;
         final long youngUntil;
-        long searchAt;
+        long searchDueAt;
         boolean isSearchOver;
         boolean mayBeDying;
 
         @Nullable
         AdaptiveRuntime runtime;
 
-        long searchedBytes;
+        long bytesAtSearch;
 
-        long threadsAt;
+        long threadsDueAt;
         long usageMicros = Value.ABSENT;
         long usageAt;
 
         @Nullable
         ThreadSampler threads;
 
-        Watched(ContainerDiagnostics observed, long now) {
-            this.observed = observed;
-            container = observed.container();
+        Watched(ContainerDiagnostics diagnostics, long now) {
+            this.diagnostics = diagnostics;
+            container = diagnostics.container();
             seenAt = now;
             youngUntil = now + (container.cgroup().isSeenFromBirth() ? YOUNG_NANOS : 0);
-            searchAt = now + (container.cgroup().isSeenFromBirth() ? SECOND / 2 : 0);
-            threadsAt = now + (container.cgroup().isSeenFromBirth() ? START_NANOS - THREADS_INTERVAL_NANOS : 0);
+            searchDueAt = now + (container.cgroup().isSeenFromBirth() ? SECOND_NANOS / 2 : 0);
+            threadsDueAt = now + (container.cgroup().isSeenFromBirth() ? START_NANOS - THREADS_INTERVAL_NANOS : 0);
         }
 
-        /** NaN at the first call. */
+        /** Returns the container's average CPU use since the last call; NaN at the first call. */
         double coresSinceLastCall(long now) {
             long before = usageMicros;
             usageMicros = container.usageMicros();
@@ -84,9 +84,9 @@ final class RuntimeWatcher {
             return cores;
         }
 
-        /** A launcher may have started the real program, which may not live until the next search. */
-        boolean hasDoubled() {
-            return runtime != null && searchedBytes > 0 && observed.runtime().usedBytes() > 2 * searchedBytes;
+        /** True if the memory has doubled since the search. A launcher may have started a short-lived program. */
+        boolean hasMemoryDoubled() {
+            return runtime != null && bytesAtSearch > 0 && diagnostics.runtime().usedBytes() > 2 * bytesAtSearch;
         }
 
         boolean isYoung(long now) {
@@ -117,20 +117,20 @@ final class RuntimeWatcher {
         commandLines.use(executor);
     }
 
-    void add(ContainerDiagnostics observed, long now) {
-        all.add(new Watched(observed, now));
+    void add(ContainerDiagnostics diagnostics, long now) {
+        all.add(new Watched(diagnostics, now));
     }
 
     void remove(Cgroup cgroup) {
-        all.removeIf(each -> each.container.cgroup() == cgroup);
+        all.removeIf(watched -> watched.container.cgroup() == cgroup);
     }
 
     void tick(long now) {
         int searchesLeft = SEARCHES_PER_TICK;
         for (int i = all.size() - 1; i >= 0 && searchesLeft > 0; i--) { // a new container may not live long
-            Watched each = all.get(i);
-            if (each.isYoung(now) && (needsSearch(each, now) || each.hasDoubled())) {
-                search(each, now);
+            Watched watched = all.get(i);
+            if (watched.isYoung(now) && (needsSearch(watched, now) || watched.hasMemoryDoubled())) {
+                search(watched, now);
                 searchesLeft--;
             }
         }
@@ -138,55 +138,58 @@ final class RuntimeWatcher {
         tickedAt = now;
         for (int i = 0; i < all.size() && readsLeft > 0; i++) {
             nextForThreads = (nextForThreads + 1) % all.size();
-            Watched each = all.get(nextForThreads);
-            if (now - each.threadsAt >= 0) {
-                readThreads(each, now);
+            Watched watched = all.get(nextForThreads);
+            if (now - watched.threadsDueAt >= 0) {
+                readThreads(watched, now);
             }
         }
     }
 
     /** Searches the older containers, and looks for new threads. Both allocate, so a steady tick does neither. */
     void beforeSample(long now) {
-        for (Watched each : all) {
-            if (!each.isYoung(now) && needsSearch(each, now)) {
-                search(each, now);
+        for (Watched watched : all) {
+            if (!watched.isYoung(now) && needsSearch(watched, now)) {
+                search(watched, now);
             }
-            if (each.threads != null && readsLeft > 0 && each.threads.isListOld()) {
-                readsLeft -= each.threads.list(reader, finder, procfs, now);
+            if (watched.threads != null && readsLeft > 0 && watched.threads.isListOld()) {
+                readsLeft -= watched.threads.list(reader, finder, procfs, now);
             }
         }
     }
 
-    /** Recommendations look for a runtime too, whenever the memory has grown. */
-    private static boolean needsSearch(Watched each, long now) {
-        return now - each.searchAt >= 0
-                && !each.container.isSandbox()
-                && (!each.isSearchOver || name(each.observed.usage().runtime()) != null);
+    /** Returns true if a search is due. Searches that were over resume if the advice's own search finds a runtime. */
+    private static boolean needsSearch(Watched watched, long now) {
+        return now - watched.searchDueAt >= 0
+                && !watched.container.isSandbox()
+                && (!watched.isSearchOver || name(watched.diagnostics.usage().runtime()) != null);
     }
 
-    private void search(Watched each, long now) {
-        ContainerState container = each.container;
-        RuntimeState state = each.observed.runtime();
+    /** Looks for the container's runtime and its processes, reads their options, and schedules the next search. */
+    private void search(Watched watched, long now) {
+        ContainerState container = watched.container;
+        RuntimeState state = watched.diagnostics.runtime();
         AdaptiveRuntime found = finder.find(container.processes(), AdaptiveRuntime.HIDDEN, now);
-        long age = now - each.seenAt;
-        boolean isYoung = each.isYoung(now);
-        each.searchAt = now + (isYoung ? Math.max(SECOND / 2, age) : SEARCH_AGAIN_NANOS);
-        each.searchedBytes = state.usedBytes();
-        each.isSearchOver = !isYoung && name(found) == null;
+        long ageNanos = now - watched.seenAt;
+        boolean isYoung = watched.isYoung(now);
+        // A script may start the runtime late, or run a helper on it first.
+        watched.searchDueAt = now + (isYoung ? Math.max(SECOND_NANOS / 2, ageNanos) : SEARCH_AGAIN_NANOS);
+        watched.bytesAtSearch = state.usedBytes();
+        watched.isSearchOver = !isYoung && name(found) == null;
         if (found == AdaptiveRuntime.HIDDEN) {
-            return; // or it has just ended, and what was seen before explains why
+            return; // the processes are hidden or have just exited. The earlier findings may explain that exit.
         }
         int[] pids =
                 found == null || name(found) == null ? new int[0] : finder.processes(container.processes(), found, now);
-        // Fast growth causes both a search and an OOM kill, whose explanation needs the options of the victim.
-        each.mayBeDying =
-                !each.mayBeDying && pids.length == 0 && !state.processes().isEmpty();
-        if (each.mayBeDying) {
-            each.searchAt = now + SECOND / 2;
-            each.isSearchOver = false;
+        // Vanished processes are kept for one more search, because the explanation of an OOM kill needs the victim's
+        // options. Fast growth causes both a search and such a kill.
+        watched.mayBeDying =
+                !watched.mayBeDying && pids.length == 0 && !state.processes().isEmpty();
+        if (watched.mayBeDying) {
+            watched.searchDueAt = now + SECOND_NANOS / 2;
+            watched.isSearchOver = false;
             return;
         }
-        each.runtime = found;
+        watched.runtime = found;
         state.setProcesses(name(found), pids);
         if (found == AdaptiveRuntime.JVM || found == AdaptiveRuntime.NODE) {
             state.processes().stream()
@@ -196,11 +199,11 @@ final class RuntimeWatcher {
                             commandLines.request(process, container.pod().namespace()));
         }
         if (found == AdaptiveRuntime.JVM) {
-            readSigns(container, state, now);
+            readJvmSigns(container, state, now);
         }
     }
 
-    private void readSigns(ContainerState container, RuntimeState state, long now) {
+    private void readJvmSigns(ContainerState container, RuntimeState state, long now) {
         List<String> threadNames = finder.threadNames(container.processes(), now);
         state.processes().stream().limit(MAX_PROCESSES).forEach(process -> {
             JvmSigns signs = jvms.read(process.pid(), threadNames, now);
@@ -222,23 +225,24 @@ final class RuntimeWatcher {
         };
     }
 
-    private void readThreads(Watched each, long now) {
-        ContainerState container = each.container;
-        each.threadsAt = now + THREADS_INTERVAL_NANOS;
-        double cores = each.coresSinceLastCall(now);
+    /** Measures the threads if the container is a busy JVM, or uses about one core, which may be a single thread. */
+    private void readThreads(Watched watched, long now) {
+        ContainerState container = watched.container;
+        watched.threadsDueAt = now + THREADS_INTERVAL_NANOS;
+        double cores = watched.coresSinceLastCall(now);
         double limit = container.effectiveCpuLimit();
         boolean mayBeOneThread = cores >= 0.8 && cores < 1.5 && (Double.isNaN(limit) || limit > 1);
-        boolean isBusyJvm = each.runtime == AdaptiveRuntime.JVM
+        boolean isBusyJvm = watched.runtime == AdaptiveRuntime.JVM
                 && (cores >= ThreadUse.MIN_CORES
                         || (cores >= 0 && container.throttling().limitThatThrottles() > 0));
         if (!mayBeOneThread && !isBusyJvm) {
-            each.threads = null;
-        } else if (each.threads == null || (mayBeOneThread && !each.threads.readsAll)) {
-            each.threads = new ThreadSampler(container, mayBeOneThread, now);
-            readsLeft -= each.threads.list(reader, finder, procfs, now);
+            watched.threads = null;
+        } else if (watched.threads == null || (mayBeOneThread && !watched.threads.readsAll)) {
+            watched.threads = new ThreadSampler(container, mayBeOneThread, now);
+            readsLeft -= watched.threads.list(reader, finder, procfs, now);
         } else {
-            readsLeft -= each.threads.read(reader, now);
+            readsLeft -= watched.threads.read(reader, now);
         }
-        each.observed.runtime().setThreads(each.threads);
+        watched.diagnostics.runtime().setThreads(watched.threads);
     }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedMemoryReader {
     private static final KernelFile.Name MOUNTINFO = new KernelFile.Name("mountinfo");
-    private static final int MAX_TEXT = 256 << 10;
+    private static final int MAX_TEXT_BYTES = 256 << 10;
+    /** Matches a mount at /dev/shm. Groups: 1 major, 2 minor, 3 type of file system, 4 source, 5 options. */
     private static final Pattern MOUNT = Pattern.compile(
             "^\\d+ \\d+ (\\d{1,9}):(\\d{1,9}) \\S+ /dev/shm .* - (\\S+) (\\S+) (\\S+)$",
             Pattern.MULTILINE | Pattern.UNIX_LINES);
@@ -38,7 +39,7 @@ final class SharedMemoryReader {
         this.procfs = procfs;
     }
 
-    /** Returns null unless /dev/shm is a tmpfs that the pod's shmem could mostly fill. */
+    /** Returns the size and use of /dev/shm; null unless it is a tmpfs of which the pod's shmem could fill 85 %. */
     @Nullable
     SharedMemory read(int pid, long podShmem, long now) {
         KernelDirectory process = new KernelDirectory(procfs.resolve(Integer.toString(pid)));
@@ -51,11 +52,11 @@ final class SharedMemoryReader {
             return null;
         }
         Matcher option = SIZE.matcher(mount.group(5));
-        long size = option.find() ? 1_024 * Long.parseLong(option.group(1)) : Long.MAX_VALUE;
-        if (podShmem < 0.85 * size) {
+        long sizeBytes = option.find() ? 1_024 * Long.parseLong(option.group(1)) : Long.MAX_VALUE;
+        if (podShmem < 0.85 * sizeBytes) {
             return null;
         }
-        long used = new ExecLock(process, pid).mayBeHeld(reader, now)
+        long usedBytes = new ExecLock(process, pid).mayBeHeld(reader, now)
                 ? -Errno.EAGAIN
                 : reader.files()
                         .tmpfsUsage(
@@ -65,14 +66,14 @@ final class SharedMemoryReader {
                                 Integer.parseInt(mount.group(2)));
         // The runtimes call their own mount "shm".
         return new SharedMemory(
-                size, used < 0 ? null : used, podShmem, !mount.group(4).equals("shm"));
+                sizeBytes, usedBytes < 0 ? null : usedBytes, podShmem, !mount.group(4).equals("shm"));
     }
 
     private CharSequence mounts(KernelDirectory process, long now) {
         KernelFile file = new KernelFile(process, MOUNTINFO, KernelFile.Use.IN_PIECES);
         StringBuilder text = new StringBuilder();
         int length;
-        while (text.length() < MAX_TEXT && (length = reader.readText(file, text.length(), now)) > 0) {
+        while (text.length() < MAX_TEXT_BYTES && (length = reader.readText(file, text.length(), now)) > 0) {
             text.append(new String(reader.text(), 0, length, StandardCharsets.ISO_8859_1));
         }
         posix.close(file);

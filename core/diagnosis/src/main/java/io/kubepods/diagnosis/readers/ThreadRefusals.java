@@ -35,7 +35,7 @@ final class ThreadRefusals {
     /** A container's cgroup is removed within this time after its last process has ended. */
     private static final long REMOVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Without an event, ticks look only this often for counters that are due. Looking at each in every tick took 3 % of the agent's CPU time. */
+    /** How often ticks look for due counters without an event. In every tick, that took 3 % of the agent's CPU. */
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final KernelFile eventsFile = file("pids.events");
@@ -69,12 +69,12 @@ final class ThreadRefusals {
         private long limit = Value.ABSENT;
 
         /** Of a pod: the refusals at its containers' limits, and when they last rose. */
-        private long below;
+        private long refusalsBelow;
 
         private long belowRoseAt;
 
-        /** Of a pod: the part of {@link #below} whose container is known. */
-        private long attributed;
+        /** Of a pod: the part of {@link #refusalsBelow} whose container is known. */
+        private long attributedBelow;
 
         private Counter(Cgroup cgroup, @Nullable ContainerState container) {
             this.cgroup = cgroup;
@@ -105,11 +105,11 @@ final class ThreadRefusals {
             return isTimeKnown && (!other.isTimeKnown || refusedAt - other.refusedAt > Recheck.MINUTE);
         }
 
-        private void refused(@Nullable String whose, long max) {
+        private void recordRefusal(@Nullable String limitLevel, long max) {
             hasRefused = true;
             isTimeKnown = isRead || cgroup.isSeenFromBirth();
             refusedAt = now;
-            level = whose;
+            level = limitLevel;
             limit = max;
         }
     }
@@ -122,7 +122,7 @@ final class ThreadRefusals {
         return new KernelFile(new KernelDirectory(Path.of("")), new KernelFile.Name(name), KernelFile.Use.RARELY);
     }
 
-    /** @param container null for a pod, and for the cgroup of all pods */
+    /** Starts to count a cgroup's refusals. The container is null for a pod, and for the cgroup of all pods. */
     Counter add(Cgroup cgroup, @Nullable ContainerState container) {
         Counter counter = new Counter(cgroup, container);
         byCgroup.put(cgroup, counter);
@@ -134,14 +134,14 @@ final class ThreadRefusals {
         Counter counter = byCgroup.get(cgroup);
         try {
             if (counter != null && counter.container != null) {
-                ended(counter, time);
+                inferLastRefusal(counter, time);
             }
         } finally {
             all.remove(byCgroup.remove(cgroup));
         }
     }
 
-    /** @param hasEvent true if inotify has reported a change in any cgroup */
+    /** Reads the changed and the due counters. {@code hasEvent} is true if inotify has reported any change. */
     void tick(boolean hasEvent, long time) {
         now = time;
         if (!search.isDue(SEARCH_NANOS, time) && !hasEvent) {
@@ -171,81 +171,82 @@ final class ThreadRefusals {
             readShared(counter);
             return;
         }
-        long count = container.isSandbox() ? 0 : count(eventsFile, counter.cgroup);
+        long count = container.isSandbox() ? 0 : readRefusals(eventsFile, counter.cgroup);
         if (count == Value.ABSENT && counter.count == 0 && hasChanged(counter)) {
-            return; // it has just been removed, and ended() needs the event
+            return; // it has just been removed, and inferLastRefusal() needs the event
         }
         counter.cgroup.clearPidsEvent();
         container.processes().clearPidsEvent();
         if (count == 0 && container.processes() != counter.cgroup) {
-            count = count(eventsFile, container.processes());
+            count = readRefusals(eventsFile, container.processes());
         }
         if (count > counter.count) {
             Counter pod = byCgroup.get(counter.cgroup.parent());
             if (pod != null) {
-                pod.attributed += count - counter.count;
+                pod.attributedBelow += count - counter.count;
             }
             counter.count = count;
-            blame(counter, container.processes());
+            blameLimit(counter, container.processes());
         }
         counter.isRead = true;
     }
 
+    /** Reads the counter of a pod or of all pods: the refusals at its own limit, and those below it. */
     private void readShared(Counter counter) {
         Cgroup cgroup = counter.cgroup;
         cgroup.clearPidsEvent();
-        long total = count(eventsFile, cgroup);
-        long own = total > 0 ? count(localFile, cgroup) : 0;
+        long total = readRefusals(eventsFile, cgroup);
+        long own = total > 0 ? readRefusals(localFile, cgroup) : 0;
         if (own > counter.count) {
             counter.count = own;
-            counter.refused(level(cgroup), number(maxFile, cgroup));
+            counter.recordRefusal(level(cgroup), readLong(maxFile, cgroup));
         }
-        if (own >= 0 && total - own > counter.below) {
-            counter.below = total - own;
-            // Containers that have ended before the agent started have left their counts here.
+        if (own >= 0 && total - own > counter.refusalsBelow) {
+            counter.refusalsBelow = total - own;
+            // Containers that have terminated before the agent started have left their counts here.
             boolean isNew = counter.isRead || cgroup.isSeenFromBirth();
             counter.belowRoseAt = isNew ? now : now - 2 * REMOVAL_NANOS;
         }
         counter.isRead = true;
     }
 
-    /** Call when a container's cgroup was removed. Many programs end at once after a refusal, so no tick has read it. */
-    private void ended(Counter counter, long time) {
+    /** Infers a removed container's unread refusal from its pod's counter. Many programs exit at once after one. */
+    private void inferLastRefusal(Counter counter, long time) {
         now = time;
         Counter pod = byCgroup.get(counter.cgroup.parent());
         if (pod == null || counter.container == null || counter.container.isSandbox()) {
             return;
         }
-        long before = pod.below;
+        long belowBefore = pod.refusalsBelow;
         readShared(pod);
-        if (pod.below > pod.attributed) {
+        if (pod.refusalsBelow > pod.attributedBelow) {
             pod.cgroup.children().stream().map(byCgroup::get).forEach(sibling -> {
                 if (sibling != null && sibling != counter) {
                     read(sibling);
                 }
             });
         }
-        boolean isRecent = pod.below > before || time - pod.belowRoseAt <= REMOVAL_NANOS;
+        boolean isRecent = pod.refusalsBelow > belowBefore || time - pod.belowRoseAt <= REMOVAL_NANOS;
         long ownLimit = counter.container.processes().sample().single(CgroupFile.PIDS_MAX);
         counter.isRead = true;
-        if (pod.below > pod.attributed && isRecent) {
-            counter.refused(Limits.Refusal.CONTAINER, ownLimit);
-        } else if (hasChanged(counter) && !blame(counter, pod.cgroup) && Value.isNumber(ownLimit)) {
-            counter.refused(Limits.Refusal.CONTAINER, ownLimit);
+        if (pod.refusalsBelow > pod.attributedBelow && isRecent) {
+            counter.recordRefusal(Limits.Refusal.CONTAINER, ownLimit);
+        } else if (hasChanged(counter) && !blameLimit(counter, pod.cgroup) && Value.isNumber(ownLimit)) {
+            counter.recordRefusal(Limits.Refusal.CONTAINER, ownLimit);
         }
-        pod.attributed = Math.max(pod.attributed, pod.below);
+        pod.attributedBelow = Math.max(pod.attributedBelow, pod.refusalsBelow);
     }
 
-    /** Records a refusal at the lowest limit that was reached. Returns false if none is known. */
-    private boolean blame(Counter counter, Cgroup lowest) {
+    /** Records a refusal at the nearest limit that was reached, from this cgroup upwards. Returns false if none was. */
+    private boolean blameLimit(Counter counter, Cgroup lowest) {
         for (Cgroup each = lowest; each != null; each = each.parent()) {
-            long max = number(maxFile, each);
-            if (Value.isNumber(max) && (number(peakFile, each) >= max || number(currentFile, each) >= 0.9 * max)) {
-                counter.refused(level(each), max);
+            long max = readLong(maxFile, each);
+            if (Value.isNumber(max) && (readLong(peakFile, each) >= max || readLong(currentFile, each) >= 0.9 * max)) {
+                counter.recordRefusal(level(each), max);
                 return true;
             }
         }
-        counter.refused(null, Value.ABSENT);
+        counter.recordRefusal(null, Value.ABSENT);
         return false;
     }
 
@@ -257,12 +258,12 @@ final class ThreadRefusals {
         };
     }
 
-    private long count(KernelFile file, Cgroup cgroup) {
+    private long readRefusals(KernelFile file, Cgroup cgroup) {
         reader.read(file.in(cgroup.directory()), events, now);
         return events.get(Key.MAX);
     }
 
-    private long number(KernelFile file, Cgroup cgroup) {
+    private long readLong(KernelFile file, Cgroup cgroup) {
         reader.read(file.in(cgroup.directory()), single, now);
         return single.get();
     }

@@ -15,15 +15,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures the threads of one container: all of them, or only those of a JVM's garbage collector. */
 final class ThreadSampler implements RuntimeState.Threads {
-    /** HotSpot 8 to 25, and OpenJ9. */
+    /** The names of a garbage collector's parallel workers in HotSpot 8 to 25, and in OpenJ9. */
     private static final Pattern WORKER = Pattern.compile(
             "(GC Thread#|ParGC Thread#|GC task thread#|Gang worker#|[XZ]Worker|Shenandoah GC|GC Worker|GC Slave).*");
 
-    /** The serial collector runs in the VM thread. G1's refinement follows the program's writes, not a full heap. */
+    /**
+     * The names of a collector's other threads. The serial collector runs in the VM thread. G1's refinement is left
+     * out, because it follows the program's writes, not a full heap.
+     */
     private static final Pattern OTHER_COLLECTOR = Pattern.compile(
             "VM Thread|(G1 Conc#|G1 Marker#|G1 Main |CMS |Concurrent Mark|[XZ]Driver|Shenandoah Cont).*");
 
-    /** A JVM starts further workers when it first needs them. */
+    /** The reads after which the threads are listed again. A JVM starts further workers when it first needs them. */
     private static final int READS_PER_LISTING = 6;
 
     private record Tracked(ThreadTime time, boolean isCollector, boolean isWorker) {}
@@ -31,12 +34,12 @@ final class ThreadSampler implements RuntimeState.Threads {
     final boolean readsAll;
     private final ContainerState container;
     private final List<Tracked> tracked = new ArrayList<>();
-    private int[] listed = new int[0];
+    private int[] listedIds = new int[0];
     private int readsSinceListing;
     private long readAt;
     private long usageMicros;
     private Interval last = new Interval();
-    private Interval before = new Interval();
+    private Interval previous = new Interval();
 
     private static final class Interval {
         boolean isMeasured;
@@ -54,41 +57,41 @@ final class ThreadSampler implements RuntimeState.Threads {
 
     @Override
     public @Nullable ThreadUse use() {
-        if (!before.isMeasured || tracked.isEmpty()) {
+        if (!previous.isMeasured || tracked.isEmpty()) {
             return null;
         }
         return new ThreadUse(
-                Math.min(last.collectorCores, before.collectorCores),
-                Math.min(last.collectorShare, before.collectorShare),
+                Math.min(last.collectorCores, previous.collectorCores),
+                Math.min(last.collectorShare, previous.collectorShare),
                 (int) tracked.stream().filter(Tracked::isWorker).count(),
-                Math.min(last.busiestCores, before.busiestCores),
+                Math.min(last.busiestCores, previous.busiestCores),
                 container.history().coresLastMinute() >= 0.9 * container.effectiveCpuLimit());
     }
 
-    /** Ends an interval. Returns the number of files that it has read. */
+    /** Measures the tracked threads' CPU use since the last call. Returns the number of files that it has read. */
     int read(ValueReader reader, long now) {
         int files = tracked.size();
-        double collector = 0;
-        double busiest = 0;
+        double gcSeconds = 0;
+        double busiestSeconds = 0;
         for (int i = files - 1; i >= 0; i--) {
             Tracked thread = tracked.get(i);
-            double used = thread.time.read(reader, now);
-            if (Double.isNaN(used)) {
+            double usedSeconds = thread.time.read(reader, now);
+            if (Double.isNaN(usedSeconds)) {
                 tracked.remove(i);
             } else if (thread.isCollector) {
-                collector += used;
+                gcSeconds += usedSeconds;
             } else {
-                busiest = Math.max(busiest, used);
+                busiestSeconds = Math.max(busiestSeconds, usedSeconds);
             }
         }
         long usage = container.usageMicros();
         double seconds = (now - readAt) / 1e9;
-        Interval next = before;
+        Interval next = previous;
         next.isMeasured = true;
-        next.collectorCores = collector / seconds;
-        next.collectorShare = collector == 0 ? 0 : collector / Math.max(collector, (usage - usageMicros) / 1e6);
-        next.busiestCores = busiest / seconds;
-        before = last;
+        next.collectorCores = gcSeconds / seconds;
+        next.collectorShare = gcSeconds == 0 ? 0 : gcSeconds / Math.max(gcSeconds, (usage - usageMicros) / 1e6);
+        next.busiestCores = busiestSeconds / seconds;
+        previous = last;
         last = next;
         readAt = now;
         usageMicros = usage;
@@ -100,14 +103,14 @@ final class ThreadSampler implements RuntimeState.Threads {
         return readsSinceListing >= READS_PER_LISTING;
     }
 
-    /** Adds the threads that are new. Returns the number of files that it has read. */
+    /** Lists the container's threads, and starts to track new ones. Returns the number of files that it has read. */
     int list(ValueReader reader, RuntimeFinder finder, Path procfs, long now) {
         readsSinceListing = 0;
         int[] ids = finder.threads(container.processes(), now);
         Arrays.sort(ids);
         int files = 1;
         for (int id : ids) {
-            if (Arrays.binarySearch(listed, id) < 0) {
+            if (Arrays.binarySearch(listedIds, id) < 0) {
                 ThreadTime time = new ThreadTime(procfs, id);
                 boolean exists = !Double.isNaN(time.read(reader, now));
                 boolean isWorker = WORKER.matcher(time.name()).matches();
@@ -119,7 +122,7 @@ final class ThreadSampler implements RuntimeState.Threads {
                 files++;
             }
         }
-        listed = ids;
+        listedIds = ids;
         return files;
     }
 }

@@ -4,11 +4,12 @@ import io.kubepods.measure.host.Counters;
 
 /** What one cgroup, or the whole machine, transfers to and from one disk. */
 final class Traffic {
+    /** The indexes of the counters in a reading. The first two count bytes. */
     static final int READ = 0;
     static final int WRITTEN = 1;
     static final int REQUESTS = 2;
 
-    /** Only the machine has it. */
+    /** The time in which the disk was busy. Only the machine has this counter. */
     static final int BUSY_MILLIS = 3;
 
     static final int COUNTERS = 4;
@@ -31,7 +32,7 @@ final class Traffic {
         readAt = now;
     }
 
-    /** Bytes and requests in one figure, as bytes a second; 0 if unknown. */
+    /** Returns the bytes per second, with 32 KiB added for each request; 0 if unknown. */
     double load() {
         double load = counters.rate(READ) + counters.rate(WRITTEN) + BYTES_PER_REQUEST * counters.rate(REQUESTS);
         return Double.isNaN(load) ? 0 : load;

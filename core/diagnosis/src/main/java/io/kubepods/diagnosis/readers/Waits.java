@@ -3,23 +3,26 @@ package io.kubepods.diagnosis.readers;
 import io.kubepods.linux.cgroup.Value;
 import java.util.Arrays;
 
-/** What held one container back in the last minutes: how much each of a few counters rose. */
+/**
+ * Keeps how much a container's counters of waits and memory limits rose, in the last minute and the last five. For each
+ * interval, call {@link #next}, then {@link #set}. If IO_WAIT rises by 3 s in a minute, its share is 0.05.
+ */
 final class Waits {
     public enum Counter {
-        /** Microseconds in which all its tasks waited. */
+        /** Microseconds in which all the container's tasks waited for memory, and for I/O. */
         MEMORY_WAIT,
         IO_WAIT,
-        /** How often a charge of memory found memory.max reached. */
+        /** How often memory.max was reached: the container's, its pod's, and that of the slices above. */
         OWN_LIMIT,
         POD_LIMIT,
         SLICE_LIMIT,
         /** Hits of a limit that the container has set on a cgroup inside it. */
         INNER_LIMIT,
-        /** How often it or its pod was above memory.high. */
+        /** How often the container or its pod was above memory.high. */
         HIGH,
-        /** In bytes. */
+        /** Reclaimed memory in bytes. The next two counters are in bytes too. */
         RECLAIMED,
-        /** Even a single read of a file counts, if the kernel has just dropped that file from the cache. */
+        /** Cache that was read again after reclaim. Even a single read of a file that was just dropped counts. */
         REFAULTED,
         SWAPPED_IN
     }
@@ -27,7 +30,7 @@ final class Waits {
     /** A container that has just started and has waited less is not held back yet, however large the share is. */
     private static final double MIN_YOUNG_WAIT_SECONDS = 6;
 
-    private final long[] last = new long[Counter.values().length];
+    private final long[] lastValues = new long[Counter.values().length];
     private final Window minute = new Window(60, 0);
     private final Window fiveMinutes = new Window(300, 55);
     private final LastShortage lastShortage = new LastShortage();
@@ -52,7 +55,7 @@ final class Waits {
         }
     }
 
-    /** The rises in a ring of six slots. */
+    /** The rises of the counters in a sliding window. It is a ring of six slots, each with one or more intervals. */
     public final class Window {
         private static final int COUNTERS = Counter.values().length;
         private static final int SLOTS = 6;
@@ -62,8 +65,8 @@ final class Waits {
 
         private final int lengthSeconds;
         private final int minSlotSeconds;
-        private final float[] seconds = new float[SLOTS];
-        /** Most containers never wait. */
+        private final float[] slotSeconds = new float[SLOTS];
+        /** The rises by slot and counter. Allocated at the first rise, because most containers never wait. */
         private float[] rises = NO_RISES;
 
         private int newest;
@@ -74,14 +77,14 @@ final class Waits {
         }
 
         private void next(float elapsedSeconds) {
-            if (seconds[newest] >= minSlotSeconds) {
+            if (slotSeconds[newest] >= minSlotSeconds) {
                 newest = (newest + 1) % SLOTS;
-                seconds[newest] = 0;
+                slotSeconds[newest] = 0;
                 if (hasRisen()) {
                     Arrays.fill(rises, newest * COUNTERS, (newest + 1) * COUNTERS, 0);
                 }
             }
-            seconds[newest] += elapsedSeconds;
+            slotSeconds[newest] += elapsedSeconds;
         }
 
         @SuppressWarnings("ReferenceEquality") // NO_RISES is shared
@@ -98,7 +101,7 @@ final class Waits {
         public double seconds() {
             double covered = 0;
             for (int age = 0; age < SLOTS && !isFull(covered); age++) {
-                covered += seconds[slot(age)];
+                covered += slotSeconds[slot(age)];
             }
             return covered;
         }
@@ -107,7 +110,7 @@ final class Waits {
             double covered = 0;
             double sum = 0;
             for (int age = 0; age < SLOTS && !isFull(covered); age++) {
-                covered += seconds[slot(age)];
+                covered += slotSeconds[slot(age)];
                 sum += rises[slot(age) * COUNTERS + counter.ordinal()];
             }
             return Math.round(sum);
@@ -116,12 +119,12 @@ final class Waits {
         /** The share of the time in which all tasks waited, from 0 to 1; NaN if unknown. */
         public double share(Counter wait) {
             double covered = seconds();
-            if (covered == 0 || last[wait.ordinal()] == Value.ABSENT) {
+            if (covered == 0 || lastValues[wait.ordinal()] == Value.ABSENT) {
                 return Double.NaN;
             }
-            double waited = sum(wait) / 1e6;
-            boolean isShortWaitAtStart = isSeenFromBirth && !isFull(covered) && waited < MIN_YOUNG_WAIT_SECONDS;
-            return Math.min(1, waited / (isShortWaitAtStart ? lengthSeconds : covered));
+            double waitedSeconds = sum(wait) / 1e6;
+            boolean isShortWaitAtStart = isSeenFromBirth && !isFull(covered) && waitedSeconds < MIN_YOUNG_WAIT_SECONDS;
+            return Math.min(1, waitedSeconds / (isShortWaitAtStart ? lengthSeconds : covered));
         }
 
         private boolean isFull(double coveredSeconds) {
@@ -133,15 +136,15 @@ final class Waits {
         }
     }
 
-    /** @param now for a container that is seen from its birth, the time at which all its counters were 0 */
+    /** Creates empty windows. If the agent has seen the container's birth, all counters were 0 at {@code now}. */
     public Waits(boolean isSeenFromBirth, long now) {
         this.isSeenFromBirth = isSeenFromBirth;
         hasBegun = isSeenFromBirth;
         lastTime = now;
-        Arrays.fill(last, isSeenFromBirth ? 0 : Value.ABSENT);
+        Arrays.fill(lastValues, isSeenFromBirth ? 0 : Value.ABSENT);
     }
 
-    /** False before the end of the first interval. */
+    /** Returns true once the first interval has ended. */
     public boolean hasHistory() {
         return minute.seconds() > 0;
     }
@@ -154,14 +157,14 @@ final class Waits {
         return minute;
     }
 
-    /** The time that an alert looks at. */
+    /** Returns the window that alerts look at. */
     public Window fiveMinutes() {
         return fiveMinutes;
     }
 
     /** Sets the value that the counter had at the container's birth. */
     public void start(Counter counter, long value) {
-        last[counter.ordinal()] = value;
+        lastValues[counter.ordinal()] = value;
     }
 
     /** Begins to record the interval that ends now. */
@@ -179,9 +182,9 @@ final class Waits {
      * @param value {@link Value#ABSENT} if it is unknown. Then the next value is not compared with an earlier one.
      */
     public long set(Counter counter, long value) {
-        long before = last[counter.ordinal()];
+        long before = lastValues[counter.ordinal()];
         long rise = before == Value.ABSENT || value < before ? 0 : value - before;
-        last[counter.ordinal()] = value;
+        lastValues[counter.ordinal()] = value;
         if (rise > 0) {
             minute.add(counter, rise);
             fiveMinutes.add(counter, rise);

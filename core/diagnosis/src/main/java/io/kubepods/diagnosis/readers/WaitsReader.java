@@ -29,15 +29,15 @@ final class WaitsReader {
     private static final long INTERVAL_NANOS = 9_500_000_000L;
 
     /**
-     * A slice's pressure is an average of its busy CPUs (collect_percpu_times of kernel/sched/psi.c). With 50 of them, a container's wait of
-     * a second adds only this much. After a smaller rise, its containers are read within a minute.
+     * The rise of a slice's pressure at which its containers are read at once, and not within a minute. That pressure
+     * averages the busy CPUs (collect_percpu_times of kernel/sched/psi.c). With 50, a wait of 1 s adds this much.
      */
     private static final long MIN_SLICE_WAIT_MICROS = 20_000;
 
-    /** 1 % of an interval. */
+    /** The wait for memory from which memory.stat is read: 1 % of an interval. */
     private static final long MIN_MEMORY_WAIT_MICROS = 100_000;
 
-    private static final double SOME_IO_WAIT = 0.05;
+    private static final double MIN_IO_WAIT_SHARE = 0.05;
 
     private static final CgroupFile[] MEMORY_PRESSURE = {CgroupFile.MEMORY_PRESSURE};
     private static final CgroupFile[] IO_PRESSURE = {CgroupFile.IO_PRESSURE};
@@ -48,7 +48,7 @@ final class WaitsReader {
     private final CgroupReader reader;
     private final MemoryReader memories;
     private final long pageSize = PosixFiles.pageSize();
-    private final CgroupSample own = new CgroupSample();
+    private final CgroupSample scratch = new CgroupSample();
     private final List<Slice> slices = new ArrayList<>();
     private final List<Track> tracks = new ArrayList<>();
     private boolean hasBegun;
@@ -71,10 +71,11 @@ final class WaitsReader {
         private boolean exists;
         private long time;
         private long someMicros;
-        private long ofSlice;
+        private long sliceWait;
         private long usageMicros;
         private boolean hadRisen;
 
+        /** Returns true if the file should be read again, given the slice's total wait and the container's CPU time. */
         boolean isDue(long now, long sliceMicros, long usage) {
             long age = now - time;
             if (!exists || age >= Recheck.FIVE_MINUTES) {
@@ -85,7 +86,7 @@ final class WaitsReader {
             if (sliceMicros == Value.ABSENT) {
                 return mayWait;
             }
-            long rise = sliceMicros - ofSlice;
+            long rise = sliceMicros - sliceWait;
             return mayWait && rise != 0 && (rise >= MIN_SLICE_WAIT_MICROS || age >= Recheck.MINUTE);
         }
 
@@ -94,7 +95,7 @@ final class WaitsReader {
             exists = true;
             time = now;
             someMicros = some;
-            ofSlice = sliceMicros;
+            sliceWait = sliceMicros;
             usageMicros = usage;
         }
     }
@@ -108,9 +109,9 @@ final class WaitsReader {
         this.memories = memories;
     }
 
-    /** @param lastTick the container was created after it, if it is seen from its birth */
-    void add(ContainerDiagnostics observed, long lastTick) {
-        ContainerState container = observed.container();
+    /** Starts to track a container. If the agent has seen its birth, it was created after {@code lastTick}. */
+    void add(ContainerDiagnostics diagnostics, long lastTick) {
+        ContainerState container = diagnostics.container();
         Cgroup pod = container.pod().cgroup();
         boolean isNew = hasBegun && container.cgroup().isSeenFromBirth();
         Waits waits = new Waits(isNew, lastTick);
@@ -123,7 +124,7 @@ final class WaitsReader {
             waits.start(Counter.HIGH, Reclaims.localEvents(pod, MemoryEvents.HIGH));
             waits.start(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : readHits(slice.cgroup, lastTick));
         }
-        observed.waits = waits;
+        diagnostics.waits = waits;
         tracks.add(new Track(container, waits, new LastRead(), new LastRead()));
     }
 
@@ -131,7 +132,7 @@ final class WaitsReader {
         tracks.removeIf(track -> track.container.cgroup() == cgroup);
     }
 
-    /** Call after memory.events was read. Returns true if an interval has ended. */
+    /** Reads all waits if an interval has ended, and returns true then. Call after memory.events was read. */
     boolean tick(long time) {
         if (hasBegun && time - now < INTERVAL_NANOS) {
             return false;
@@ -148,17 +149,17 @@ final class WaitsReader {
         return true;
     }
 
-    /** Checks use the kernel's own average for a container that was just found. */
-    void readWithoutHistory(ContainerDiagnostics observed, long time) {
-        if (!observed.container().isSandbox() && !observed.waits.hasHistory()) {
-            reader.read(observed.container().cgroup(), IO_PRESSURE, time);
+    /** Reads io.pressure of a container that was just found, so that checks can use the kernel's own average. */
+    void readWithoutHistory(ContainerDiagnostics diagnostics, long time) {
+        if (!diagnostics.container().isSandbox() && !diagnostics.waits.hasHistory()) {
+            reader.read(diagnostics.container().cgroup(), IO_PRESSURE, time);
         }
     }
 
-    /** True if a container has waited for I/O in more than half of the time that makes it a problem. */
+    /** True if a container has waited for I/O in 5 % of the last minute, which is half of what makes a problem. */
     boolean doesAnyWaitForIo() {
         for (int i = 0; i < tracks.size(); i++) {
-            if (tracks.get(i).waits.minute().share(Counter.IO_WAIT) >= SOME_IO_WAIT) {
+            if (tracks.get(i).waits.minute().share(Counter.IO_WAIT) >= MIN_IO_WAIT_SHARE) {
                 return true;
             }
         }
@@ -178,24 +179,25 @@ final class WaitsReader {
                 slices.set(i, new Slice(cgroup));
             }
             Slice slice = slices.get(i);
-            slice.memoryWait = readSome(cgroup, MEMORY_PRESSURE);
-            slice.ioWait = readSome(cgroup, IO_PRESSURE);
+            slice.memoryWait = readSomeMicros(cgroup, MEMORY_PRESSURE);
+            slice.ioWait = readSomeMicros(cgroup, IO_PRESSURE);
             slice.hits = readHits(cgroup, now);
         }
     }
 
+    /** Returns how often memory.max was reached by this slice and the slices above it. */
     private long readHits(Cgroup slice, long time) {
         reader.read(slice, LOCAL_EVENTS, time);
         Cgroup above = slice.role() == CgroupName.Role.QOS ? slice.parent() : null;
         return Reclaims.localEvents(slice, MemoryEvents.MAX) + (above == null ? 0 : readHits(above, time));
     }
 
-    private long readSome(Cgroup cgroup, CgroupFile[] pressure) {
-        reader.readInto(own, cgroup, pressure, now);
-        return own.pressure(pressure[0]).someMicros();
+    private long readSomeMicros(Cgroup cgroup, CgroupFile[] pressure) {
+        reader.readInto(scratch, cgroup, pressure, now);
+        return scratch.pressure(pressure[0]).someMicros();
     }
 
-    /** Returns null if the runtime has put the container outside the kubelet's tree. */
+    /** Returns the slice of the container's pod; null if the container is outside the kubelet's tree. */
     private @Nullable Slice sliceOf(ContainerState container) {
         Cgroup pod = container.cgroup().parent();
         for (int i = 0; pod != null && i < slices.size(); i++) {
@@ -212,17 +214,17 @@ final class WaitsReader {
         Cgroup cgroup = container.cgroup();
         Slice slice = sliceOf(container);
         waits.next(now);
-        if (mayHaveWaited(cgroup, track.io, slice == null ? Value.ABSENT : slice.ioWait, IO_PRESSURE)) {
-            waits.set(Counter.IO_WAIT, own.pressure(CgroupFile.IO_PRESSURE).fullMicros());
+        if (readIfDue(cgroup, track.io, slice == null ? Value.ABSENT : slice.ioWait, IO_PRESSURE)) {
+            waits.set(Counter.IO_WAIT, scratch.pressure(CgroupFile.IO_PRESSURE).fullMicros());
         }
-        long waited = 0;
-        if (mayHaveWaited(cgroup, track.memory, slice == null ? Value.ABSENT : slice.memoryWait, MEMORY_PRESSURE)) {
-            waited = waits.set(
+        long waitedMicros = 0;
+        if (readIfDue(cgroup, track.memory, slice == null ? Value.ABSENT : slice.memoryWait, MEMORY_PRESSURE)) {
+            waitedMicros = waits.set(
                     Counter.MEMORY_WAIT,
-                    own.pressure(CgroupFile.MEMORY_PRESSURE).fullMicros());
+                    scratch.pressure(CgroupFile.MEMORY_PRESSURE).fullMicros());
         }
         waits.set(Counter.SLICE_LIMIT, slice == null ? Value.ABSENT : slice.hits);
-        if (recordHits(container, waits) > 0 || waited >= MIN_MEMORY_WAIT_MICROS) {
+        if (recordHits(container, waits) > 0 || waitedMicros >= MIN_MEMORY_WAIT_MICROS) {
             readMemory(container, waits);
         } else {
             waits.set(Counter.RECLAIMED, Value.ABSENT);
@@ -231,13 +233,13 @@ final class WaitsReader {
         }
     }
 
-    /** Reads the pressure file into {@link #own} if it may have changed, and returns true then. */
-    private boolean mayHaveWaited(Cgroup cgroup, LastRead last, long ofSlice, CgroupFile[] pressure) {
+    /** Reads the pressure file into {@link #scratch} if it may have changed, and returns true then. */
+    private boolean readIfDue(Cgroup cgroup, LastRead last, long sliceWait, CgroupFile[] pressure) {
         long usage = cgroup.sample().cpuStat(CpuStat.USAGE_USEC);
-        if (!last.isDue(now, ofSlice, usage)) {
+        if (!last.isDue(now, sliceWait, usage)) {
             return false;
         }
-        last.record(now, readSome(cgroup, pressure), ofSlice, usage);
+        last.record(now, readSomeMicros(cgroup, pressure), sliceWait, usage);
         return true;
     }
 
@@ -248,23 +250,23 @@ final class WaitsReader {
         if (pod != null && pod.sample().limitHits() > 0) {
             reader.readLocalEvents(pod, now);
         }
-        long all = Math.max(0, sample.memoryEvents(MemoryEvents.MAX));
-        if (all > 0) {
+        long allHits = Math.max(0, sample.memoryEvents(MemoryEvents.MAX));
+        if (allHits > 0) {
             reader.readLocalEvents(container.cgroup(), now);
             if (container.inner() != null) {
                 reader.readLocalEvents(container.inner(), now);
             }
         }
-        long ofItsOwn = Math.max(0, container.localEvents(MemoryEvents.MAX));
+        long ownHits = Math.max(0, container.localEvents(MemoryEvents.MAX));
         long high = Math.max(0, sample.memoryEvents(MemoryEvents.HIGH)) + Reclaims.localEvents(pod, MemoryEvents.HIGH);
-        return waits.set(Counter.OWN_LIMIT, ofItsOwn)
-                + waits.set(Counter.INNER_LIMIT, Math.max(0, all - ofItsOwn))
+        return waits.set(Counter.OWN_LIMIT, ownHits)
+                + waits.set(Counter.INNER_LIMIT, Math.max(0, allHits - ownHits))
                 + waits.set(Counter.POD_LIMIT, Reclaims.localEvents(pod, MemoryEvents.MAX))
                 + waits.set(Counter.HIGH, high);
     }
 
     private void readMemory(ContainerState container, Waits waits) {
-        if (!memories.readInto(own, container, now)) {
+        if (!memories.readInto(scratch, container, now)) {
             return;
         }
         waits.set(Counter.RECLAIMED, bytes(MemoryStat.PGSTEAL));
@@ -273,14 +275,14 @@ final class WaitsReader {
         PodFiles.read(reader, container.pod(), LIMITS, now);
         Waits.LastShortage shortage = waits.lastShortage();
         shortage.record(
-                own.single(CgroupFile.MEMORY_CURRENT),
-                Reclaims.cache(own),
+                scratch.single(CgroupFile.MEMORY_CURRENT),
+                Reclaims.cache(scratch),
                 container.limit(CgroupFile.MEMORY_MAX),
                 Reclaims.podLimit(container, CgroupFile.MEMORY_MAX),
                 Reclaims.high(container));
     }
 
     private long bytes(MemoryStat pages) {
-        return pageSize * Math.max(0, own.memoryStat(pages));
+        return pageSize * Math.max(0, scratch.memoryStat(pages));
     }
 }

@@ -13,7 +13,7 @@ final class ZombieCounter {
         NR_DESCENDANTS
     }
 
-    /** A longer list would hold up the ticks. */
+    /** The most threads to count. Reading a longer list would hold up the ticks. */
     private static final int MAX_THREADS = 100_000;
 
     private final ValueReader reader;
@@ -24,26 +24,26 @@ final class ZombieCounter {
         this.reader = reader;
     }
 
-    /** Returns null if the number is unknown. That includes a cgroup with children, whose threads are not listed either. */
+    /** Returns the zombies; null if unknown, as in a cgroup with children, whose threads are not listed either. */
     @Nullable
     Long count(Cgroup cgroup, long now) {
         reader.read(file(cgroup, "cgroup.stat", KernelFile.Use.RARELY), stat, now);
-        long before = current(cgroup, now);
+        long before = readPidsCurrent(cgroup, now);
         if (stat.get(Key.NR_DESCENDANTS) > 0 || before > MAX_THREADS) {
             return null;
         }
-        long alive = alive(cgroup, now);
-        long all = Math.min(before, current(cgroup, now)); // threads may start or end meanwhile
+        long alive = countLiveThreads(cgroup, now);
+        long all = Math.min(before, readPidsCurrent(cgroup, now)); // threads may start or end meanwhile
         return alive == 0 || all < alive ? null : all - alive;
     }
 
-    private long current(Cgroup cgroup, long now) {
+    private long readPidsCurrent(Cgroup cgroup, long now) {
         reader.read(file(cgroup, "pids.current", KernelFile.Use.RARELY), current, now);
         return current.get();
     }
 
-    /** Returns 0 if the list cannot be read. */
-    private long alive(Cgroup cgroup, long now) {
+    /** Returns the number of lines in cgroup.threads; 0 if the file cannot be read. */
+    private long countLiveThreads(Cgroup cgroup, long now) {
         KernelFile threads = file(cgroup, "cgroup.threads", KernelFile.Use.IN_PIECES);
         long lines = 0;
         int length;
