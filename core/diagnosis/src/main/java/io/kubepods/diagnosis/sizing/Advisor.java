@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the recommendations for this node's pods, and decides when {@link PodAdvisor} computes one again. */
 public final class Advisor {
-    /** How long a replica that ended early keeps its series: a few scrapes, because Prometheus remembers the highest value. */
+    /** How long a replica that terminated early keeps its series: a few scrapes. Prometheus remembers the highest. */
     private static final long EXPORT_NANOS = 5 * UsageObserver.MINUTE_NANOS;
 
     private final NodeModel model;
@@ -47,7 +47,7 @@ public final class Advisor {
     private final NeedsReader reader;
     private final CpuSharing sharing;
 
-    private final TerminatedInstances ended = new TerminatedInstances();
+    private final TerminatedInstances terminated = new TerminatedInstances();
     private final KnownKills kills;
 
     /** The running containers of jobs. */
@@ -61,22 +61,22 @@ public final class Advisor {
 
     private List<PodRecommendation> recommendations = List.of();
 
-    private long generation;
-    private int observed;
-    private int growing;
+    private long podGeneration;
+    private int observedCount;
+    private int growingCount;
     private long updatedAt;
     private boolean isOutdated = true;
 
-    /** Whether a fix may be a first estimate. */
+    /** Whether a fix may be a first estimate, which is a large raise of a limit that hides the real need. */
     public enum Estimate {
-        /** The problem may be of an earlier limit. */
+        /** No estimate, as when the problem may be of an earlier limit. */
         NONE,
         ANY,
-        /** The container may only lack page cache. */
+        /** An estimate within the bound for page cache, because the container may only lack cache. */
         FOR_CACHE
     }
 
-    /** @param inputs null after one of their containers was removed */
+    /** A pod's recommendation and its inputs. The inputs are null after one of their containers was removed. */
     private record Result(@Nullable Inputs inputs, @Nullable PodRecommendation recommendation) {}
 
     public Advisor(
@@ -94,14 +94,14 @@ public final class Advisor {
         kills = new KnownKills(model, terminations);
     }
 
-    /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
+    /** Sets margins and minimums. The use of cache is unknown if the kernel's active list does not show it. */
     public void configure(AdviceSettings settings, boolean isCacheUseKnown) {
         reader.configure(settings, isCacheUseKnown);
     }
 
-    /** The ended containers that were forgotten early, because there were too many. Any thread may call it. */
+    /** Returns how many terminated containers were forgotten early for lack of room. Any thread may call it. */
     public long droppedInstances() {
-        return ended.dropped();
+        return terminated.dropped();
     }
 
     public void tick(long now) {
@@ -110,6 +110,7 @@ public final class Advisor {
         }
     }
 
+    /** Marks the advice as outdated because these pods have changed, and updates the list of running jobs. */
     public void changed(List<PodState> pods) {
         for (PodState pod : pods) {
             isOutdated = true;
@@ -124,7 +125,7 @@ public final class Advisor {
         return pod != null && pod.isBatch();
     }
 
-    /** Call before the model forgets the cgroup. */
+    /** Keeps the needs of a container whose cgroup was removed. Call before the model forgets the cgroup. */
     public void removed(Cgroup cgroup, long now) {
         ContainerState container = model.containerOf(cgroup);
         if (container == null) {
@@ -132,12 +133,12 @@ public final class Advisor {
         }
         Pod pod = container.pod().fromApi();
         if (pod != null && container.isShown() && container.isNamed()) {
-            end(container, pod, now);
+            keepNeeds(container, pod, now);
         }
         forgetInputsWith(container);
     }
 
-    /** The inputs would keep the container in the heap until the next scrape, which may never come. */
+    /** Drops the cached inputs that have this container. They would hold it until a scrape, which may never come. */
     private void forgetInputsWith(ContainerState container) {
         String uid = uidOf(container.pod());
         Result result = results.get(uid);
@@ -151,19 +152,19 @@ public final class Advisor {
         return pod == null ? state.uid() : pod.uid();
     }
 
-    private void end(ContainerState container, Pod pod, long now) {
-        ContainerDiagnostics observed = ContainerDiagnostics.of(container);
+    private void keepNeeds(ContainerState container, Pod pod, long now) {
+        ContainerDiagnostics diagnostics = ContainerDiagnostics.of(container);
         boolean isInit = pod.info().spec().initContainers().stream()
                 .anyMatch(each -> !each.sidecar() && each.name().equals(container.name()));
-        if (isInit && !observed.usage().isEnough() && !isJob(pod)) {
+        if (isInit && !diagnostics.usage().isEnough() && !isJob(pod)) {
             return;
         }
-        Needs needs = reader.ofEnded(observed, isJob(pod), now);
+        Needs needs = reader.ofEnded(diagnostics, isJob(pod), now);
         boolean isSeenFromBirth = container.cgroup().isSeenFromBirth();
-        ended.add(new Terminated(pod, container.name(), container.id(), needs, now, isSeenFromBirth));
+        terminated.add(new Terminated(pod, container.name(), container.id(), needs, now, isSeenFromBirth));
     }
 
-    /** Call after a sample, whenever the blame was found again. */
+    /** Sets who makes pods wait for CPUs, and updates all advice if that has changed. Call after a sample. */
     public void setBlame(CpuBlame blame, long now) {
         if (sharing.setBlame(blame, now)) {
             updatedAt = now - UsageObserver.MINUTE_NANOS;
@@ -174,33 +175,34 @@ public final class Advisor {
     /** Computes all values once a minute and after a kill. In between, it computes those of the pods that have changed. */
     public void update(long now) {
         List<OomIncident> incidents = kills.find();
-        int enough = countObserved(model.shownContainers());
+        int observedNow = countObserved(model.shownContainers());
         boolean isDue = now - updatedAt >= UsageObserver.MINUTE_NANOS || !incidents.equals(ooms);
         int growingNow = countGrowing(model.shownContainers());
-        if (!isDue && !isOutdated && enough == observed && growingNow == growing && generation == source.generation()) {
+        boolean hasSameCounts = observedNow == observedCount && growingNow == growingCount;
+        if (!isDue && !isOutdated && hasSameCounts && podGeneration == source.generation()) {
             return;
         }
         isOutdated = false;
-        observed = enough;
-        growing = growingNow;
-        generation = source.generation();
-        ended.update(source, now);
+        observedCount = observedNow;
+        growingCount = growingNow;
+        podGeneration = source.generation();
+        terminated.update(source, now);
         NodeRoom newRoom = NodeRoom.find(model, source);
-        boolean isOfAll = isDue || results.isEmpty() || !newRoom.equals(room);
-        if (isOfAll) {
+        boolean computesAll = isDue || results.isEmpty() || !newRoom.equals(room);
+        if (computesAll) {
             ooms = incidents;
             room = newRoom;
             updatedAt = now;
             kills.update(incidents);
         }
         sharing.invalidate();
-        List<PodRecommendation> all = new Round(isOfAll, now).recommendAll();
+        List<PodRecommendation> all = new Round(computesAll, now).recommendAll();
         if (!all.equals(recommendations)) {
             recommendations = all;
         }
     }
 
-    /** Returns the same list as long as no value changes. It includes some pods without a cgroup. */
+    /** Returns the advice for all pods, also some without a cgroup. The list stays the same while no value changes. */
     public List<PodRecommendation> recommendations() {
         return recommendations;
     }
@@ -242,7 +244,7 @@ public final class Advisor {
         return pod == null ? fix : fix.on(model.node(), field.resource(), pod);
     }
 
-    /** Only one run of a job has a recommendation, but each kill needs a value. */
+    /** Computes advice for a job's killed run. Only one run has a recommendation, but each kill needs a value. */
     private Optional<PodRecommendation> ofKilledRun(@Nullable Pod pod) {
         if (pod == null || !isJob(pod) || !kills.hasAny(pod)) {
             return Optional.empty();
@@ -251,6 +253,7 @@ public final class Advisor {
         return Optional.ofNullable(new PodAdvisor(model, reader, kills, room, sharing).recommend(inputs, updatedAt));
     }
 
+    /** Returns why the advice does not raise the field. A reason is known only for a CPU request. */
     private Fix.Status whyNoRaise(PodRecommendation advice, Field field) {
         ResourceSetting request = advice.containers().stream()
                 .filter(each -> each.container().equals(field.container()) && !each.isOfShortRuns())
@@ -288,7 +291,7 @@ public final class Advisor {
 
     /** Pods of jobs with a kill, on any node, the newest first. */
     private List<Pod> findKilledRuns() {
-        return Stream.concat(ended.all().stream().map(Terminated::pod), source.all().stream())
+        return Stream.concat(terminated.all().stream().map(Terminated::pod), source.all().stream())
                 .filter(pod -> isJob(pod) && kills.hasAny(pod))
                 .sorted(Comparator.comparing((Pod pod) -> pod.lastExit().orElse(Instant.MAX))
                         .reversed())
@@ -298,20 +301,20 @@ public final class Advisor {
     /** One pass over all pods. */
     private final class Round {
         private final PodAdvisor advisor = new PodAdvisor(model, reader, kills, room, sharing);
-        /** False if only pods with other inputs are computed again. */
-        private final boolean isOfAll;
+        /** True if all pods are computed again; false if only those whose inputs have changed. */
+        private final boolean computesAll;
 
         private final long now;
         private final Map<String, Result> before = results;
-        private final Map<WorkloadId, List<Terminated>> endedOf = ended.byWorkload();
+        private final Map<WorkloadId, List<Terminated>> terminatedOf = terminated.byWorkload();
         private final List<Pod> killedRuns = findKilledRuns();
         private final Map<WorkloadId, List<Pod>> killedRunsOf =
                 killedRuns.stream().collect(Collectors.groupingBy(WorkloadId::of));
         private final Map<WorkloadId, List<Pod>> advised = new HashMap<>();
         private final Map<String, PodRecommendation> byName = new LinkedHashMap<>();
 
-        Round(boolean isOfAll, long now) {
-            this.isOfAll = isOfAll;
+        Round(boolean computesAll, long now) {
+            this.computesAll = computesAll;
             this.now = now;
         }
 
@@ -327,43 +330,44 @@ public final class Advisor {
                             state.fromApi(), () -> new Pod(state.uid(), "", state.name(), Map.of(), Pod.Info.UNKNOWN)),
                     containers));
             for (Pod pod : withoutCgroup()) {
-                if (!hasResizedSuccessor(pod)
-                        && advisedLike(pod)
-                                .noneMatch(other ->
-                                        isSameWork(pod, other) && names(pod).equals(names(other)))) {
+                if (!hasResizedSuccessor(pod) && !hasAdviceForSameWork(pod)) {
                     add(pod, List.of());
                 }
             }
             return byName.values().stream().filter(Objects::nonNull).toList();
         }
 
-        /** True if a pod with the same name has other resources. Reports look advice up by name, so that for the old pod could lower the new limits. */
+        private boolean hasAdviceForSameWork(Pod pod) {
+            return advisedOfWorkload(pod).anyMatch(other -> isSameWork(pod, other) && names(pod).equals(names(other)));
+        }
+
+        /** True if a pod of this name has other resources. Reports go by name: old advice could lower its limits. */
         private boolean hasResizedSuccessor(Pod pod) {
-            return advisedLike(pod)
+            return advisedOfWorkload(pod)
                     .anyMatch(other -> other.name().equals(pod.name())
                             && !other.info().resources().equals(pod.info().resources()));
         }
 
-        /** The last run of each job, and pods that were killed or ended early. */
+        /** Returns the pods to advise without a cgroup: runs of jobs, and pods that were killed or terminated early. */
         private List<Pod> withoutCgroup() {
-            List<Pod> gone = new ArrayList<>();
-            ended.all().stream().map(Terminated::pod).filter(Advisor::isJob).forEach(gone::add);
+            List<Pod> pods = new ArrayList<>();
+            terminated.all().stream().map(Terminated::pod).filter(Advisor::isJob).forEach(pods::add);
             ooms.stream()
                     .flatMap(oom -> Stream.ofNullable(source.find(oom.podUid())))
-                    .forEach(gone::add);
-            gone.addAll(source.hasOtherNodes() ? List.of() : killedRuns);
-            for (Terminated each : ended.all()) {
+                    .forEach(pods::add);
+            pods.addAll(source.hasOtherNodes() ? List.of() : killedRuns);
+            for (Terminated each : terminated.all()) {
                 if (each.isShort()
                         && (now - each.time() < EXPORT_NANOS || kills.hasAny(each.pod()))
-                        && Stream.concat(advisedLike(each.pod()), gone.stream())
+                        && Stream.concat(advisedOfWorkload(each.pod()), pods.stream())
                                 .noneMatch(pod -> each.isLike(pod, each.name()))) {
-                    gone.add(each.pod());
+                    pods.add(each.pod());
                 }
             }
-            return gone;
+            return pods;
         }
 
-        private Stream<Pod> advisedLike(Pod pod) {
+        private Stream<Pod> advisedOfWorkload(Pod pod) {
             return advised.getOrDefault(WorkloadId.of(pod), List.of()).stream();
         }
 
@@ -374,12 +378,12 @@ public final class Advisor {
                     running,
                     countObserved(running),
                     countGrowing(running),
-                    endedOf.getOrDefault(workload, List.of()),
+                    terminatedOf.getOrDefault(workload, List.of()),
                     killedRunsOf.getOrDefault(workload, List.of()));
             Result result = before.get(pod.uid());
-            if (result == null || isOfAll || !inputs.equals(result.inputs)) {
+            if (result == null || computesAll || !inputs.equals(result.inputs)) {
                 Result computed = new Result(inputs, advisor.recommend(inputs, now));
-                result = result != null && result.equals(computed) ? result : computed; // the new one dies young
+                result = result != null && result.equals(computed) ? result : computed; // the copy is cheap garbage
             }
             results.put(pod.uid(), result);
             advised.computeIfAbsent(workload, _ -> new ArrayList<>()).add(pod);

@@ -9,15 +9,15 @@ import io.kubepods.model.kubelet.Resource;
  * Such a pod gets no recommended CPU values, because the sidecar needs a limit of its own first.
  */
 public final class BusySidecar {
-    private static final double MOST_OF_LIMIT = 0.6;
+    private static final double MIN_SHARE_OF_POD_LIMIT = 0.6;
 
     private BusySidecar() {}
 
-    /** @param cores the container's use in the last minute */
+    /** Returns true if the container is such a sidecar. {@code cores} is its use in the last minute. */
     public static boolean is(PodSpec spec, String container, double cores) {
         long limit = Resource.CPU.limit(spec.podLevel());
         return limit > 0
-                && 1e3 * cores >= MOST_OF_LIMIT * limit
+                && 1e3 * cores >= MIN_SHARE_OF_POD_LIMIT * limit
                 && request(spec.container(container)) <= fittingMillis(spec)
                 && isSidecar(spec, spec.container(container));
     }
@@ -30,13 +30,14 @@ public final class BusySidecar {
                 && isSidecar(spec, container);
     }
 
-    /** A limit of its own that leaves CPU time for the other containers. */
+    /** Returns the limit to give such a sidecar: half of the pod's, which leaves CPU time for the other containers. */
     public static long fittingMillis(PodSpec spec) {
         return Resource.CPU.limit(spec.podLevel()) / 2;
     }
 
-    /** By convention the main container comes first. A later one that requests more may be the main one too. */
+    /** Returns true for a native sidecar, or for a container beside the main one that requests no more than that. */
     private static boolean isSidecar(PodSpec spec, ContainerSpec container) {
+        // By convention the main container is the first, apart from mesh proxies.
         if (!spec.containers().contains(container)) {
             return container.sidecar();
         }

@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * @param explainsWaits true if the waits end without higher requests, because the alert names a culprit, or a rollout will end
  * @param culprits the uids of the pods whose alert asks for a limit
- * @param settings the fix for their {@code container}
+ * @param settings the fix for the culprits' {@code container}
  */
 public record CpuBlame(
         boolean hasWaitingPods,

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * by less than 20 %, the advice is to add replicas.
  */
 final class CpuSharing {
-    /** A smaller share of what is left covers no burst, and would only cost a message and a rollout. */
+    /** The smallest raise from what the node has left. Less covers no burst, and only costs a message and a rollout. */
     private static final long LEAST_SHARE_MILLIS = 50;
 
     private final NodeModel model;
@@ -44,8 +44,8 @@ final class CpuSharing {
     /** When the blame last explained the waits; null if it never has. */
     private @Nullable Long explainedAt;
 
-    /** Cached, because it takes a pass over all containers; null after a change. */
-    private @Nullable Long share;
+    /** The cached millicores that each waiting container may add; null after a change. It takes a pass over all. */
+    private @Nullable Long shareMillis;
 
     CpuSharing(NodeModel model, Function<@Nullable Pod, Thresholds> thresholdsOf, Predicate<Pod> acceptsThrottling) {
         this.model = model;
@@ -67,11 +67,12 @@ final class CpuSharing {
         return blame;
     }
 
-    /** Call before recommendations are computed again. */
+    /** Drops the cached share. Call before recommendations are computed again. */
     void invalidate() {
-        share = null;
+        shareMillis = null;
     }
 
+    /** Returns true if the pod accepts throttling, or is a culprit: a pod that makes others wait. */
     boolean canWait(@Nullable Pod pod) {
         return pod != null && (blame.culprits().contains(pod.uid()) || acceptsThrottling.test(pod));
     }
@@ -87,23 +88,23 @@ final class CpuSharing {
         return most > 0 && need.amount() >= most ? new Need(most, new Basis(Basis.Kind.CAN_WAIT), need.doubt()) : need;
     }
 
-    /** @param measured the request that covers the container's use */
+    /** Returns the measured request, or a higher one if the container waits for neighbours and the node has room. */
     Need request(ContainerState container, Need measured, long now) {
-        Need step = step(container, now);
+        Need step = raisedRequest(container, now);
         if (step == null) {
             return measured;
         }
-        long least = Math.max(requestOf(container), measured.amount());
-        long most = Math.max(least, highestRequest(CPU.roundUp(least), now));
-        if (step.amount() <= most) {
-            return step.withAmount(Math.max(least, step.amount()));
+        long lowest = Math.max(requestOf(container), measured.amount());
+        long highest = Math.max(lowest, highestRequest(CPU.roundUp(lowest), now));
+        if (step.amount() <= highest) {
+            return step.withAmount(Math.max(lowest, step.amount()));
         }
-        boolean helps = most >= FirstEstimate.LEAST_RAISE * least && most >= least + LEAST_SHARE_MILLIS;
-        return step.withAmount(helps ? most : least);
+        boolean helps = highest >= FirstEstimate.LEAST_RAISE * lowest && highest >= lowest + LEAST_SHARE_MILLIS;
+        return step.withAmount(helps ? highest : lowest);
     }
 
-    /** Returns null unless the container has kept waiting for its neighbours since the blame last explained the waits. */
-    private @Nullable Need step(ContainerState container, long now) {
+    /** Returns a raised request; null unless the container kept waiting since the blame last explained the waits. */
+    private @Nullable Need raisedRequest(ContainerState container, long now) {
         Pod pod = container.pod().fromApi();
         CpuObserver cpu = ContainerDiagnostics.of(container).usage().cpu();
         int minutes = explainedAt == null
@@ -130,34 +131,36 @@ final class CpuSharing {
         return new DelayedMinutes(recent, threshold).recurs();
     }
 
-    /** Adds the container's share of what is left. The result must also fit beside the old pod, which holds its request during a rolling update. */
+    /** Returns {@code forUse} plus the container's share of what the node has left. */
     private long highestRequest(long forUse, long now) {
+        // The result must also fit beside the old pod, which holds its request during a rolling update.
         NodeState node = model.node();
         long allocatable = node.status().allocatable().cpuMillis();
         if (allocatable <= 0) {
             return Long.MAX_VALUE;
         }
-        long left =
+        long leftMillis =
                 Math.max(0, allocatable - Math.max(0, node.totals().requests().cpuMillis()));
-        if (share == null) {
-            share = share(left, now);
+        if (shareMillis == null) {
+            shareMillis = share(leftMillis, now);
         }
-        return CPU.roundDown(Math.min(left, forUse + share));
+        return CPU.roundDown(Math.min(leftMillis, forUse + shareMillis));
     }
 
-    /** A use that exceeds all that is unrequested takes nothing from the others, because a pod with that request goes to another node. */
+    /** Returns what each waiting container gets of the millicores that remain once all requests cover their use. */
     private long share(long unrequested, long now) {
-        long left = unrequested;
-        int waiting = 0;
+        // A use above all that is unrequested takes nothing from others: a pod with that request goes to another node.
+        long leftMillis = unrequested;
+        int waitingCount = 0;
         for (ContainerState each : model.shownContainers()) {
             double cores = ContainerDiagnostics.of(each).usage().cpu().use().usual();
             if (cores > 0 && !canWait(each.pod().fromApi())) {
                 long forUse = CPU.roundUp(Resource.millis(cores));
-                left -= forUse > unrequested ? 0 : Math.max(0, forUse - requestOf(each));
-                waiting += step(each, now) == null ? 0 : 1;
+                leftMillis -= forUse > unrequested ? 0 : Math.max(0, forUse - requestOf(each));
+                waitingCount += raisedRequest(each, now) == null ? 0 : 1;
             }
         }
-        return Math.max(0, left) / Math.max(1, waiting);
+        return Math.max(0, leftMillis) / Math.max(1, waitingCount);
     }
 
     private static long requestOf(ContainerState container) {

@@ -27,7 +27,7 @@ public final class CpuSteps {
     /** The largest factor after a limit was rounded up to whole cores. */
     private static final double LARGEST_ROUNDED_STEP = 4.5;
 
-    private static final double NEARLY_ALL = 0.9;
+    private static final double NEARLY_ONE_CORE = 0.9;
 
     private CpuSteps() {}
 
@@ -35,12 +35,12 @@ public final class CpuSteps {
      * Returns the limit for a throttled container. Throttled time is no demand, because it is summed over all CPUs on which a thread waits.
      * The delay of the bursts shows how much work waited.
      *
-     * @param limit the one that throttles it, in cores
+     * @param limit the limit that throttles the container, in cores
      * @param burstCores the limit that its delayed bursts need; 0 if none was delayed
-     * @param isAtLimit true if it does not catch up with its work
+     * @param isAtLimit true if the container does not catch up with its work
      */
     public static Need limit(CpuUse use, double limit, double burstCores, boolean isAtLimit, AdviceSettings settings) {
-        boolean neverRests = use.runnable() >= NEARLY_ALL && use.average() >= limit / 2;
+        boolean neverRests = use.runnable() >= NEARLY_ONE_CORE && use.average() >= limit / 2;
         if (neverRests && use.runnable() <= ONE_THREAD && limit < 1) {
             return new Need(Resource.CORE, Kind.THROTTLED); // one busy thread
         }
@@ -51,21 +51,22 @@ public final class CpuSteps {
         if (burstCores <= ONE_THREAD && limit < 1) {
             wanted = Math.min(1, wanted);
         }
-        double most = highestNext(limit);
-        Basis basis = wanted > most ? Basis.step(Kind.THROTTLED) : new Basis(Kind.THROTTLED);
-        return new Need(millis(Math.min(wanted, most)), basis, null);
+        double maxCores = highestNext(limit);
+        Basis basis = wanted > maxCores ? Basis.step(Kind.THROTTLED) : new Basis(Kind.THROTTLED);
+        return new Need(millis(Math.min(wanted, maxCores)), basis, null);
     }
 
-    /** The highest limit that one step can reach, in cores. */
+    /** Returns the highest limit that one step can reach, in cores. For example, 0.2 gives 0.8, and 2 gives 6. */
     public static double highestNext(double limit) {
-        double most = LARGEST_STEP * limit;
-        return most <= 1
-                ? most
-                : Math.min(most, Math.floor(Math.min(LARGEST_ROUNDED_STEP * limit, 2 * limit + CORES_ABOVE_DOUBLE)));
+        double cores = LARGEST_STEP * limit;
+        return cores <= 1
+                ? cores
+                : Math.min(cores, Math.floor(Math.min(LARGEST_ROUNDED_STEP * limit, 2 * limit + CORES_ABOVE_DOUBLE)));
     }
 
-    /** The next limit for a container that never catches up. Nothing shows how much of its work waits, but even one thread can use a core. */
+    /** Returns the next limit for a container that never catches up: twice these millicores, and at least one core. */
     static long atLimit(long limit) {
+        // Nothing shows how much of its work waits, but even one thread can use a core.
         return Math.max(2 * limit, Resource.CORE);
     }
 
@@ -73,7 +74,7 @@ public final class CpuSteps {
      * Returns the request for a container that waits for its neighbours, if the node has room.
      *
      * @param requestInSpec its request; 0 if it has none
-     * @param waitingShare of the time; 0 unless it has waited much for several minutes
+     * @param waitingShare the share of the time in which it waited; 0 unless it has waited much for several minutes
      * @param isDelayed true if other work keeps delaying it
      */
     public static Need request(CpuUse use, long requestInSpec, double waitingShare, boolean isDelayed) {
@@ -90,16 +91,17 @@ public final class CpuSteps {
     }
 
     /**
-     * On a busy node, a container gets about the CPUs that it requests. With half of its bursts' size, each takes two periods, and more than their
-     * size hardly helps. The largest bursts may only catch up with work that has waited, so all steps are bounded.
-     * A small request rises at once to half of the bursts' size, but at most to one core or twice the usual use, whichever is higher.
+     * Returns a request in millicores for the container's bursts. On a busy node, a container gets about the CPUs that
+     * it requests. With half of its bursts' size, each takes two periods, and more than their size hardly helps. The
+     * largest bursts may only catch up with waiting work, so all steps are bounded. A small request rises at once to
+     * half of the bursts' size, but at most to one core or twice the usual use, whichever is higher.
      */
     private static long requestForBursts(CpuUse use, long requestInSpec) {
-        double bursts = Math.max(use.usual(), use.highest());
+        double burstCores = Math.max(use.usual(), use.highest());
         long step = Math.min(
                 Math.min((long) (LARGEST_STEP * requestInSpec), 2 * requestInSpec + millis(CORES_ABOVE_DOUBLE)),
-                millis(bursts));
-        double forBursts = Math.min(bursts / 2, Math.max(1, 2 * use.usual()));
+                millis(burstCores));
+        double forBursts = Math.min(burstCores / 2, Math.max(1, 2 * use.usual()));
         return Math.max(step, millis(Math.max(forBursts, FirstEstimate.LEAST_RAISE * use.usual())));
     }
 }

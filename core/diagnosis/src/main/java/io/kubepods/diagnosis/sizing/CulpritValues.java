@@ -6,7 +6,7 @@ import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.sizing.ResourceSetting.Change;
 import java.util.List;
 
-/** The settings that keep a container from taking so much of its node. */
+/** Computes the settings for a culprit: a container that takes so much of its node that other pods wait. */
 public final class CulpritValues {
     /** The request for a container that has none. Otherwise Kubernetes would set the request to the new limit. */
     static final long SMALL_CPU_REQUEST = 10;
@@ -23,14 +23,14 @@ public final class CulpritValues {
         long request = resource.request(inSpec);
         long limit = resource.limit(inSpec) > 0 ? resource.limit(inSpec) : Long.MAX_VALUE;
         if (resource == Resource.MEMORY) {
-            long covering = Math.min(limit, resource.roundUp(used));
-            return covering > request ? List.of(setting(resource, false, request, covering)) : List.of();
+            long coveringRequest = Math.min(limit, resource.roundUp(used));
+            return coveringRequest > request ? List.of(setting(resource, false, request, coveringRequest)) : List.of();
         }
-        long half = Math.max(request, resource.roundDown(Math.min(limit, used) / 2));
-        if (half < SMALL_CPU_REQUEST || half == limit) {
+        long halfOfUse = Math.max(request, resource.roundDown(Math.min(limit, used) / 2));
+        if (halfOfUse < SMALL_CPU_REQUEST || halfOfUse == limit) {
             return List.of();
         }
-        ResourceSetting lower = setting(resource, true, resource.limit(inSpec), half);
+        ResourceSetting lower = setting(resource, true, resource.limit(inSpec), halfOfUse);
         return request < 0 ? List.of(lower, setting(resource, false, request, SMALL_CPU_REQUEST)) : List.of(lower);
     }
 

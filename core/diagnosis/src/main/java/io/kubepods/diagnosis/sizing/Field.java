@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request or a limit in a pod's spec.
  *
- * @param container the one with the problem; null for a problem of the whole pod
+ * @param container the container with the problem; null for a problem of the whole pod
  * @param isOfPod true for the pod's own spec.resources
  */
 public record Field(@Nullable String container, Resource resource, boolean isLimit, boolean isOfPod) {
-    /** Returns {@link Quantities#ABSENT} if the spec does not set it. */
+    /** Returns this field's value in the spec; {@link Quantities#ABSENT} if the spec does not set it. */
     long in(PodSpec spec) {
         Resources resources = isOfPod
                 ? spec.podLevel()

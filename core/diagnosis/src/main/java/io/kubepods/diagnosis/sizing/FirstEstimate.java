@@ -22,6 +22,7 @@ public final class FirstEstimate {
 
     private FirstEstimate() {}
 
+    /** Returns the next limit. For example, 200m become 1 core, 512Mi become 1Gi, and 32Gi become 48Gi. */
     public static long of(Resource resource, long limit) {
         if (resource == Resource.CPU) {
             return resource.roundUp(CpuSteps.atLimit(limit));
@@ -31,15 +32,15 @@ public final class FirstEstimate {
     }
 
     /** Raises the memory limit after an OOM kill. The request rises only to the limit that was hit, because the container has used that much. */
-    public static Needs afterKill(Needs needs, long killedAt, Workload workload) {
+    public static Needs afterKill(Needs needs, long limitAtKill, Workload workload) {
         long limit = workload.runsGuest()
-                ? forGuest(killedAt)
-                : Math.max(of(Resource.MEMORY, killedAt), needs.memoryLimit().amount());
-        return needs.withRequest(Resource.MEMORY, new Need(killedAt, Kind.OOM_KILL))
+                ? forGuest(limitAtKill)
+                : Math.max(of(Resource.MEMORY, limitAtKill), needs.memoryLimit().amount());
+        return needs.withRequest(Resource.MEMORY, new Need(limitAtKill, Kind.OOM_KILL))
                 .withLimit(Resource.MEMORY, new Need(limit, Kind.OOM_KILL));
     }
 
-    /** A guest cannot outgrow its size, so only the hypervisor lacks memory. Rounding makes this step about 5 %. */
+    /** Returns about 5 % more after rounding. A VM cannot outgrow its size, so only the hypervisor lacks memory. */
     private static long forGuest(long limit) {
         return Resource.MEMORY.roundLimit(limit + Math.max(LEAST_MEMORY_STEP, limit / 40));
     }

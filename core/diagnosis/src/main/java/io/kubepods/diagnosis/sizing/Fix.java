@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The requests and limits that one problem needs. Pages, Events, gauges and alerts all show these values.
  *
- * @param settings of the container
- * @param podSettings of the pod's own spec.resources
+ * @param settings the container's values to change
+ * @param podSettings the values to change in the pod's own spec.resources
  * @param leftToRequest what the node has not given to any pod, if the new request is higher than that; otherwise null
  */
 public record Fix(
         Status status,
         List<ResourceSetting> settings,
         List<ResourceSetting> podSettings,
+    /** Where the values come from (the first two constants), or why there are none. */
         @Nullable Long leftToRequest) {
     public enum Status {
         MEASURED,
@@ -60,10 +61,7 @@ public record Fix(
         return field.isLimit() && field.in(spec) > 0 && !spec.containers().isEmpty();
     }
 
-    /**
-     * @param known what is known of the container's needs. If that raises no limit, the first estimate does
-     * @param room see {@link NodeRoom#of}
-     */
+    /** Returns a fix from the known needs, or else the first estimate. {@code room} is from {@link NodeRoom#of}. */
     static Fix estimate(Field field, PodSpec spec, Needs known, Quantities room) {
         Resource resource = field.resource();
         Needs needs = known.limit(resource).amount() > 0 || field.isOfPod()
@@ -93,8 +91,7 @@ public record Fix(
         Resource resource = field.resource();
         ResourceSetting request = advice.request(resource);
         ResourceSetting limit = advice.limit(resource);
-        // A node can take CPU time back, but not memory. So only a Guaranteed pod needs a higher CPU request with its
-        // limit.
+        // A node can take CPU time back, but not memory. So a CPU request rises with its limit only if Guaranteed.
         boolean needsRequest =
                 !field.isLimit() || resource == Resource.MEMORY || QosClass.of(spec) == QosClass.GUARANTEED;
         boolean needsLimit = field.isLimit() || request.recommended() >= limit.inSpec();
@@ -113,7 +110,7 @@ public record Fix(
                 null);
     }
 
-    /** Compares the pod's new request with what is left on its node. In a rolling update, the old pod still holds its request. */
+    /** Sets {@code leftToRequest} if the new request does not fit beside the old pod, as in a rolling update. */
     Fix on(NodeState node, Resource resource, Pod pod) {
         long added = Stream.concat(settings.stream(), podSettings.stream())
                 .filter(each -> !each.isLimit())

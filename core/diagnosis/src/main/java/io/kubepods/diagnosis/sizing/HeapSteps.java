@@ -6,23 +6,23 @@ import org.jspecify.annotations.Nullable;
 
 /** The next size of a runtime's heap, or the next memory limit for that heap. */
 public final class HeapSteps {
-    private static final long LEAST_STEP = 100L << 20;
+    private static final long MIN_STEP_BYTES = 100L << 20;
 
     private HeapSteps() {}
 
-    /** A step towards a limit that holds this heap. It is bounded, because a huge option may be the mistake. */
+    /** Returns the next limit for this heap. The step is bounded, because a huge option may be the mistake. */
     public static long limit(Heap heap, long limit) {
         return Math.min(heap.fittingLimit(), limit + Math.max(limit, 1L << 30));
     }
 
-    /** The share of a higher limit that keeps the heap's size. A runtime fills a larger heap, and then needs a higher request. */
+    /** Returns the heap's size in percent of a new limit. A larger heap would fill up, and need a higher request. */
     public static long percent(Heap heap, long limit) {
         return Math.ceilDiv(100 * heap.bytes(), limit);
     }
 
-    /** Doubles a full heap, but returns at most {@link #largest}. */
+    /** Returns twice the heap's size (at least 100Mi more), but at most {@link #largest}; empty if that is empty. */
     public static OptionalLong doubled(Heap heap, @Nullable Long limit, long besideBytes) {
-        long doubled = heap.bytes() + Math.max(heap.bytes(), LEAST_STEP);
+        long doubled = heap.bytes() + Math.max(heap.bytes(), MIN_STEP_BYTES);
         return limit == null
                 ? OptionalLong.of(doubled)
                 : largest(heap, limit, besideBytes).stream()

@@ -44,7 +44,7 @@ final class KnownKills {
         this.terminations = terminations;
     }
 
-    /** The counted kills. Without the kernel log, only the pod's status may show which container was killed at its limit. */
+    /** Returns the counted kills. Without the kernel log, only the pod's status may name the killed container. */
     List<OomIncident> find() {
         return terminations.kills().stream().map(KnownKills::withContainer).toList();
     }
@@ -56,7 +56,7 @@ final class KnownKills {
                 : oom;
     }
 
-    /** Call before a round that computes all recommendations. */
+    /** Sets the kills to respect. Call before a round that computes all recommendations. */
     void update(List<OomIncident> incidents) {
         ooms = incidents;
         limitsBefore = limitsAtKills;
@@ -71,6 +71,8 @@ final class KnownKills {
     }
 
     /**
+     * Raises the memory needs after a kill at the container's current limit. Any other kill makes them doubtful.
+     *
      * @param advised the spec to advise on, which may be that of a later run than {@code pod}
      * @param heldByPod gets MEMORY if the pod's own limit was hit
      */
@@ -81,47 +83,47 @@ final class KnownKills {
             String name,
             @Nullable ContainerState container,
             Set<Resource> heldByPod) {
-        List<OomIncident> own = new ArrayList<>();
-        for (OomIncident oom : ooms) {
-            if (oom.podUid().equals(pod.uid())
-                    && (oom.container().equals(name) || oom.container().isEmpty())) {
-                own.add(oom);
-            }
-        }
-        List<String> killed = killedInstances(pod, name, container);
-        if (own.isEmpty() && killed.isEmpty()) {
+        List<OomIncident> ownOoms = ooms.stream()
+                .filter(oom -> oom.podUid().equals(pod.uid()))
+                .filter(oom -> oom.container().equals(name) || oom.container().isEmpty())
+                .toList();
+        List<String> unexplainedIds = killedInstances(pod, name, container);
+        if (ownOoms.isEmpty() && unexplainedIds.isEmpty()) {
             return observedNeeds;
         }
         long limit = Resource.MEMORY.limit(pod.info().spec().container(name).resources());
         long podLimit = Resource.MEMORY.limit(pod.info().spec().podLevel());
-        long killedAt = ABSENT;
-        long podKilledAt = ABSENT;
-        for (OomIncident oom : own) {
+        long limitAtKill = ABSENT;
+        long podLimitAtKill = ABSENT;
+        for (OomIncident oom : ownOoms) {
             if (oom.cause() != OomCause.UNKNOWN) {
-                killed.remove(oom.containerId());
+                unexplainedIds.remove(oom.containerId());
             }
             if (oom.cause() == OomCause.CONTAINER_LIMIT && !oom.container().isEmpty()) {
-                killedAt = Math.max(killedAt, asInSpec(oom.limitBytes(), limit));
+                limitAtKill = Math.max(limitAtKill, asInSpec(oom.limitBytes(), limit));
             } else if (oom.cause() == OomCause.POD_LIMIT && podLimit == ABSENT) {
                 long sum = pod.info().resources().limits().memoryBytes(); // rises with the container's limit
-                killedAt = Math.max(killedAt, asInSpec(oom.limitBytes(), sum) >= sum ? limit : ABSENT);
+                limitAtKill = Math.max(limitAtKill, asInSpec(oom.limitBytes(), sum) >= sum ? limit : ABSENT);
             } else if (oom.cause() == OomCause.POD_LIMIT) {
-                podKilledAt = Math.max(podKilledAt, asInSpec(oom.limitBytes(), podLimit));
+                podLimitAtKill = Math.max(podLimitAtKill, asInSpec(oom.limitBytes(), podLimit));
             }
         }
-        for (String id : killed) { // without a known cause, the nearest limit is the likeliest one
-            long then = limitsAtKills.computeIfAbsent(
+        for (String id : unexplainedIds) { // without a known cause, the nearest limit is the likeliest one
+            long limitThen = limitsAtKills.computeIfAbsent(
                     id, _ -> limitsBefore.getOrDefault(id, limit == ABSENT ? podLimit : limit));
-            killedAt = limit == ABSENT ? killedAt : Math.max(killedAt, then);
-            podKilledAt = limit == ABSENT ? Math.max(podKilledAt, then) : podKilledAt;
+            if (limit == ABSENT) {
+                podLimitAtKill = Math.max(podLimitAtKill, limitThen);
+            } else {
+                limitAtKill = Math.max(limitAtKill, limitThen);
+            }
         }
-        if (podLimit != ABSENT && podKilledAt >= Resource.MEMORY.limit(advised.podLevel())) {
+        if (podLimit != ABSENT && podLimitAtKill >= Resource.MEMORY.limit(advised.podLevel())) {
             heldByPod.add(Resource.MEMORY);
         }
-        boolean isAtCurrentLimit = killedAt != ABSENT
-                && killedAt >= Resource.MEMORY.limit(advised.container(name).resources());
+        boolean isAtCurrentLimit = limitAtKill != ABSENT
+                && limitAtKill >= Resource.MEMORY.limit(advised.container(name).resources());
         return isAtCurrentLimit
-                ? FirstEstimate.afterKill(observedNeeds, killedAt, pod.workload())
+                ? FirstEstimate.afterKill(observedNeeds, limitAtKill, pod.workload())
                 : observedNeeds.withMemoryDoubted(Basis.Kind.KILLED);
     }
 
@@ -164,7 +166,7 @@ final class KnownKills {
         return ids;
     }
 
-    /** The kernel rounds a limit down to whole pages. */
+    /** Returns the spec's limit if the kernel's is unknown or only rounded to whole pages; otherwise the kernel's. */
     private long asInSpec(long ofKernel, long ofSpec) {
         return ofKernel == Value.ABSENT
                         || Math.abs(ofSpec - ofKernel) < model.node().pageSize()

@@ -65,24 +65,24 @@ final class NeedsReader {
         this.isCacheUseKnown = isCacheUseKnown;
     }
 
-    /** Reads what cannot be read after the end of a job. */
+    /** Reads a job's memory.peak and looks for its runtime. Neither can be read after the job has terminated. */
     void watchJob(ContainerDiagnostics job, long now) {
         if (reader.readInto(sample, job.container().cgroup(), PEAK, now)) {
             job.usage().memory().peaked(sample.single(CgroupFile.MEMORY_PEAK));
         }
         Cgroup pod = job.container().pod().cgroup();
-        if (pod != null && !isAlone(job.container()) && reader.readInto(sample, pod, PEAK, now)) {
+        if (pod != null && !isOnlyContainer(job.container()) && reader.readInto(sample, pod, PEAK, now)) {
             job.usage().memory().podPeaked(sample.single(CgroupFile.MEMORY_PEAK));
         }
         findRuntime(job.container(), job.usage(), now);
     }
 
-    /** Call after a sample of the node. */
+    /** Returns the needs of a running container. Call after a sample of the node. */
     Needs ofRunning(ContainerDiagnostics observed, long now) {
         return ofRunning(observed, isHeldBack(observed.container()), now);
     }
 
-    /** @param isHeldBack true if throttling should raise its limit */
+    /** Returns the needs of a running container. {@code isHeldBack} is true if throttling should raise its limit. */
     Needs ofRunning(ContainerDiagnostics observed, boolean isHeldBack, long now) {
         ContainerState container = observed.container();
         findRuntime(container, observed.usage(), now);
@@ -90,7 +90,7 @@ final class NeedsReader {
         return needs(observed, isHeldBack, (pod == null ? container.cgroup() : pod).sample(), now);
     }
 
-    /** True if a CPU limit keeps delaying the container. All throttling makes a job take longer. */
+    /** Returns true if a CPU limit keeps delaying the container, and for all batch work, which any throttling slows. */
     boolean isHeldBack(ContainerState container) {
         Pod pod = container.pod().fromApi();
         double threshold = thresholdsOf.apply(pod).delay().toMillis() / 1e3;
@@ -103,7 +103,7 @@ final class NeedsReader {
                                 delay -> delay.isAtLimit() || new DelayedMinutes(delay.minutes(), threshold).recurs());
     }
 
-    /** Reads the pod's cgroup for a container that has ended, because that has counted the container's last second too. */
+    /** Returns the needs of a terminated container. Reads its pod's cgroup, which has counted the last second too. */
     Needs ofEnded(ContainerDiagnostics observed, boolean isJob, long now) {
         ContainerState container = observed.container();
         MemoryObserver memory = observed.usage().memory();
@@ -112,7 +112,7 @@ final class NeedsReader {
             return needs(observed, isHeldBack(container), container.cgroup().sample(), now);
         }
         reader.readInto(sample, pod, AT_END, now);
-        boolean isAloneInJob = isJob && isAlone(container);
+        boolean isAloneInJob = isJob && isOnlyContainer(container);
         if (isAloneInJob) {
             memory.peaked(sample.single(CgroupFile.MEMORY_PEAK));
         }
@@ -124,7 +124,7 @@ final class NeedsReader {
         return needs(observed, isHeldBack(container), sample, now);
     }
 
-    private static boolean isAlone(ContainerState container) {
+    private static boolean isOnlyContainer(ContainerState container) {
         Pod pod = container.pod().fromApi();
         return pod != null && !pod.info().onlyContainer().isEmpty();
     }
@@ -138,7 +138,7 @@ final class NeedsReader {
         }
     }
 
-    private Needs needs(ContainerDiagnostics observed, boolean isHeldBack, CgroupSample ofPod, long time) {
+    private Needs needs(ContainerDiagnostics observed, boolean isHeldBack, CgroupSample ofPod, long now) {
         ContainerState container = observed.container();
         PodSpec spec = container.pod().spec();
         UsageObserver observer = observed.usage();
@@ -149,12 +149,12 @@ final class NeedsReader {
         observer.setHeapFixed(RuntimeNeeds.hasFixedHeap(runtime)
                 && !spec.container(container.name()).isMemoryLimitInEnv());
         // The lowest values do not apply to containers that share the pod's resources.
-        AdviceSettings own = spec.resources() == null
+        AdviceSettings margins = spec.resources() == null
                 ? settings
                 : new AdviceSettings(settings.cpuMargin(), settings.memoryMargin(), 0, 0);
         Resources inSpec = withPodsMemoryLimit(spec, container.name());
-        Needs measured = observer.needs(inSpec, isHeldBack ? cpuLimitStep(observed) : null, own, isCacheUseKnown);
-        measured = measured.withRequest(Resource.CPU, sharing.request(container, measured.cpuRequest(), time));
+        Needs measured = observer.needs(inSpec, isHeldBack ? cpuLimitStep(observed) : null, margins, isCacheUseKnown);
+        measured = measured.withRequest(Resource.CPU, sharing.request(container, measured.cpuRequest(), now));
         measured = measured.withLimit(
                 Resource.MEMORY, memoryLimit(observed, measured.memoryLimit(), Resource.MEMORY.limit(inSpec)));
         measured = measured.withRequest(
@@ -169,10 +169,10 @@ final class NeedsReader {
         if (observed.forecast() != null) {
             return needs.withMemoryDoubted(Basis.Kind.MEMORY_GROWS);
         }
-        return hasLeftovers(container, ofPod) ? needs.withMemoryDoubted(Basis.Kind.TMPFS_LEFT_BEHIND) : needs;
+        return hasTmpfsLeftovers(container, ofPod) ? needs.withMemoryDoubted(Basis.Kind.TMPFS_LEFT_BEHIND) : needs;
     }
 
-    /** The limit's peak is from memory.peak, and the request's from readings. A request that stays names the same peak as the limit. */
+    /** Makes an unchanged request name the limit's peak. That is from memory.peak, and the request's from readings. */
     private static Needs withOnePeak(Needs needs, long requestInSpec) {
         Need request = needs.memoryRequest();
         Basis ofLimit = needs.memoryLimit().basis();
@@ -183,8 +183,9 @@ final class NeedsReader {
                 : needs;
     }
 
-    /** A short spike is no reason to raise a request, because that reserves a node. But no other value than the current one is below a spike. */
+    /** Makes a request cover the container's short spikes, unless it stays as in the spec. */
     private static Need withSpikes(ContainerState container, Need measured, long requestInSpec) {
+        // A spike alone raises no request, because that would reserve a node. But no new value may be below a spike.
         MemoryHistory history = container.memoryPeak().history();
         Basis.Kind reason = measured.basis().kind();
         boolean isOfWorkingSet = reason == Basis.Kind.WORKING_SET || reason == Basis.Kind.FLOOR;
@@ -196,6 +197,7 @@ final class NeedsReader {
         return new Need(amount, new Basis(Basis.Kind.MEMORY_PEAK, peak), measured.doubt());
     }
 
+    /** Adjusts the measured limit for a VM, a shortage, growing memory, and a lower alert threshold. */
     private Need memoryLimit(ContainerDiagnostics observed, Need measured, long limitInSpec) {
         ContainerState container = observed.container();
         if (limitInSpec <= 0 || measured.amount() <= 0) {
@@ -215,10 +217,10 @@ final class NeedsReader {
             return measured;
         }
         // The usual margin leaves too little room for a lower threshold, so the alert would return.
-        long held = observed.usage().memory().peakWithoutCache();
-        long enough = Math.round(held / (thresholds.memoryWarning() - Thresholds.MEMORY_MARGIN));
+        long peakBytes = observed.usage().memory().peakWithoutCache();
+        long quietLimit = Math.round(peakBytes / (thresholds.memoryWarning() - Thresholds.MEMORY_MARGIN));
         return measured.atLeast(
-                held >= thresholds.memoryWarning() * limitInSpec ? enough : Math.min(enough, limitInSpec),
+                peakBytes >= thresholds.memoryWarning() * limitInSpec ? quietLimit : Math.min(quietLimit, limitInSpec),
                 Basis.Kind.MEMORY_NEED);
     }
 
@@ -229,7 +231,7 @@ final class NeedsReader {
                 thresholdsOf.apply(observed.container().pod().fromApi()));
     }
 
-    /** Returns null if no limit throttles the container. */
+    /** Returns the next CPU limit of a throttled container; null if no limit throttles it. */
     private @Nullable Need cpuLimitStep(ContainerDiagnostics observed) {
         ContainerState container = observed.container();
         LimitDelays delays = container.cpu().limitDelays();
@@ -240,7 +242,7 @@ final class NeedsReader {
                 : null;
     }
 
-    /** The kubelet gives a container without a memory limit that of spec.resources. */
+    /** Returns the container's resources. As in the kubelet, a missing memory limit is that of spec.resources. */
     private static Resources withPodsMemoryLimit(PodSpec spec, String container) {
         Resources own = spec.container(container).resources();
         return new Resources(
@@ -250,11 +252,11 @@ final class NeedsReader {
 
     /** True if the pod has files in tmpfs whose writer has ended. In the next pod, any of its containers may write them. Unlike
      * {@code UnattributedMemory}, this needs no file that only some profiles read. */
-    private static boolean hasLeftovers(ContainerState container, CgroupSample ofPod) {
-        long own = container.pod().containers().stream()
+    private static boolean hasTmpfsLeftovers(ContainerState container, CgroupSample ofPod) {
+        long containersShmem = container.pod().containers().stream()
                 .filter(each -> !each.isSandbox())
                 .mapToLong(each -> ContainerDiagnostics.of(each).usage().memory().shmem())
                 .sum();
-        return ofPod.memoryStat(MemoryStat.SHMEM) > 1.1 * own + MemoryObserver.FEW_BYTES;
+        return ofPod.memoryStat(MemoryStat.SHMEM) > 1.1 * containersShmem + MemoryObserver.FEW_BYTES;
     }
 }

@@ -22,12 +22,13 @@ record NodeRoom(NodeStatus status, List<Pod> daemons) {
     }
 
     private static List<Pod> findDaemons(NodeModel model, PodSource source) {
-        Stream<Pod> here = source.hasOtherNodes()
+        Stream<Pod> podsOnNode = source.hasOtherNodes()
                 ? model.shownPods().stream().flatMap(each -> Stream.ofNullable(each.fromApi()))
                 : source.all().stream();
-        return here.filter(pod -> !pod.info().hasEnded() && pod.isOnEachNode()).toList();
+        return podsOnNode.filter(pod -> !pod.info().hasEnded() && pod.isOnEachNode()).toList();
     }
 
+    /** Returns the node's allocatable CPU and memory, minus the requests of the daemons of other workloads. */
     Quantities of(Pod pod) {
         return of(pod, Resource.CPU, 0);
     }
@@ -41,11 +42,11 @@ record NodeRoom(NodeStatus status, List<Pod> daemons) {
 
     private long room(Resource resource, Pod pod, long alsoTaken) {
         long allocatable = resource.in(status.allocatable());
-        long taken = daemons.stream()
+        long daemonRequests = daemons.stream()
                 .filter(each -> !WorkloadId.of(each).equals(WorkloadId.of(pod)))
                 .mapToLong(
                         each -> Math.max(0, resource.in(each.info().resources().requests())))
                 .sum();
-        return allocatable <= 0 ? allocatable : Math.max(1, allocatable - taken - alsoTaken);
+        return allocatable <= 0 ? allocatable : Math.max(1, allocatable - daemonRequests - alsoTaken);
     }
 }

@@ -18,15 +18,15 @@ import io.kubepods.diagnosis.needs.Needs.Need;
  * @param unreclaimableBytes the most memory of the container that the kernel could not have reclaimed
  */
 record PageCache(long allocatable, long unreclaimableBytes, Thresholds thresholds) {
-    /** Returns the highest limit to recommend. There is no cap if the unreclaimable memory is near the current limit. */
+    /** Returns the highest limit to recommend: half the node's memory, or the current limit if half adds under 20 %. */
     long highestLimit(long limitInSpec) {
         if (allocatable <= 0 || unreclaimableBytes >= thresholds.memoryWarning() * limitInSpec) {
-            return Long.MAX_VALUE;
+            return Long.MAX_VALUE; // no cap: the node is unknown, or unreclaimable memory is near the current limit
         }
-        return half() >= FirstEstimate.LEAST_RAISE * limitInSpec ? half() : limitInSpec;
+        return halfOfNode() >= FirstEstimate.LEAST_RAISE * limitInSpec ? halfOfNode() : limitInSpec;
     }
 
-    private long half() {
+    private long halfOfNode() {
         return MEMORY.roundDown(allocatable / 2);
     }
 
@@ -36,10 +36,10 @@ record PageCache(long allocatable, long unreclaimableBytes, Thresholds threshold
         if (limit <= 0 || needs.memoryLimit().basis().kind() != Basis.Kind.REFAULTS) {
             return needs;
         }
-        long used = allocatable <= 0 ? limit : Math.min(limit, Math.max(half(), unreclaimableBytes));
+        long maxRequest = allocatable <= 0 ? limit : Math.min(limit, Math.max(halfOfNode(), unreclaimableBytes));
         Need request = needs.memoryRequest();
         Needs capped = needs.withRequest(
-                MEMORY, request.withAmount(Math.min(request.amount(), Math.max(used, MEMORY.request(inSpec)))));
+                MEMORY, request.withAmount(Math.min(request.amount(), Math.max(maxRequest, MEMORY.request(inSpec)))));
         return needs.memoryLimit().amount() > highestLimit(limit)
                 ? capped.withLimit(MEMORY, new Need(highestLimit(limit), Basis.Kind.NODE_SIZE))
                 : capped;

@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * The recommendations for the containers of one pod, and what they mean for the scheduler.
  *
- * @param observed the shortest time of its containers, without init containers that end
- * @param neededRequests of the whole pod. A container without a known need counts with its request.
+ * @param observed the shortest observed time of its containers, without init containers that terminate
+ * @param neededRequests what the whole pod needs. A container without a known need counts with its request.
  * @param addedRequests how much more the pod requests with the recommended values
  */
 public record PodRecommendation(

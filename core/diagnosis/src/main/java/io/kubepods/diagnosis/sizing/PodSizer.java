@@ -59,6 +59,8 @@ public final class PodSizer {
     private record Pair(ResourceSetting request, ResourceSetting limit) {}
 
     /**
+     * Creates a sizer without containers. Call {@link #add} for each, and then {@link #result}.
+     *
      * @param allocatable the CPU and memory that the node has for this pod; absent if unknown
      * @param memoryCapacity the node's memory in bytes; not positive if unknown
      */
@@ -81,31 +83,40 @@ public final class PodSizer {
                 new Sized(needs, size(container, CPU, needs), size(container, MEMORY, needs), heldByPod, runtime));
     }
 
+    /** Returns the container's request and limit of one resource. */
     private Pair size(ContainerSpec container, Resource resource, Needs needs) {
         Resources inSpec = container.resources();
-        long requestInSpec = resource.request(inSpec);
-        long limitInSpec = resource.limit(inSpec);
         Need request = needs.request(resource);
         Need limit = needs.limit(resource).atLeast(request);
-        long mostRequest = room(container, resource);
-        if (isEqual(inSpec, resource) && (resource == MEMORY || qos == QosClass.GUARANTEED)) {
-            Need both = limit.doubted(request.doubt());
-            if (request.basis().kind().isLowerBound() && !both.basis().kind().isLowerBound()) {
-                both = new Need(both.amount(), request.basis(), both.doubt());
-            }
-            if (resource == CPU
-                    && limitInSpec % Resource.CORE == 0) { // the static CPU manager may have given it CPUs of its own
-                both = both.atLeast(limitInSpec, Kind.EXCLUSIVE_CPUS);
-                mostRequest -= mostRequest % Resource.CORE;
-            }
-            both = fit(both, roundBoth(resource, both.amount(), limitInSpec), limitInSpec, mostRequest);
-            return new Pair(setting(resource, false, requestInSpec, both), setting(resource, true, limitInSpec, both));
+        long maxRequest = room(container, resource);
+        return areEqual(inSpec, resource) && (resource == MEMORY || qos == QosClass.GUARANTEED)
+                ? sizeAsOne(resource, resource.limit(inSpec), request, limit, maxRequest)
+                : sizeApart(resource, inSpec, request, limit, maxRequest);
+    }
+
+    /** Sizes a request and a limit that are both {@code inSpec}, and must stay equal. */
+    private Pair sizeAsOne(Resource resource, long inSpec, Need request, Need limit, long maxRequest) {
+        Need both = limit.doubted(request.doubt());
+        if (request.basis().kind().isLowerBound() && !both.basis().kind().isLowerBound()) {
+            both = new Need(both.amount(), request.basis(), both.doubt());
         }
+        if (resource == CPU && inSpec % Resource.CORE == 0) { // the static CPU manager may have given it its own CPUs
+            both = both.atLeast(inSpec, Kind.EXCLUSIVE_CPUS);
+            maxRequest -= maxRequest % Resource.CORE;
+        }
+        both = fit(both, roundBoth(resource, both.amount(), inSpec), inSpec, maxRequest);
+        return new Pair(setting(resource, false, inSpec, both), setting(resource, true, inSpec, both));
+    }
+
+    /** Sizes a request and a limit separately. The request stays at least {@code gap} below the limit. */
+    private Pair sizeApart(Resource resource, Resources inSpec, Need request, Need limit, long maxRequest) {
+        long requestInSpec = resource.request(inSpec);
+        long limitInSpec = resource.limit(inSpec);
         long gap = mustDiffer(inSpec, resource) ? 1 : 0;
         // An alert can name this request only as "the old limit", so it is not rounded.
         boolean isOldLimit = request.basis().kind() == Kind.OOM_KILL && request.amount() == limitInSpec;
         request =
-                fit(request, isOldLimit ? limitInSpec : resource.roundUp(request.amount()), requestInSpec, mostRequest);
+                fit(request, isOldLimit ? limitInSpec : resource.roundUp(request.amount()), requestInSpec, maxRequest);
         if (limitInSpec == ABSENT) {
             ResourceSetting requested = setting(resource, false, requestInSpec, request);
             return new Pair(requested, optionalLimit(limit, requested, gap));
@@ -113,10 +124,10 @@ public final class PodSizer {
         long requested = isWithheld(request, requestInSpec) ? requestInSpec : request.amount();
         limit = limit.withAmount(Math.max(limit.amount(), Math.min(limitInSpec, requested + gap)));
         limit = fit(limit, resource.roundLimit(limit.amount()), limitInSpec, resource.roundDown(nodeSize(resource)));
-        long highest = (isWithheld(limit, limitInSpec) ? limitInSpec : limit.amount()) - gap;
-        if (request.amount() > highest) {
+        long ceiling = (isWithheld(limit, limitInSpec) ? limitInSpec : limit.amount()) - gap;
+        if (request.amount() > ceiling) {
             request = request.withAmount(
-                    gap == 0 ? highest : Math.max(resource.roundDown(highest), Math.min(requestInSpec, highest)));
+                    gap == 0 ? ceiling : Math.max(resource.roundDown(ceiling), Math.min(requestInSpec, ceiling)));
         }
         return new Pair(setting(resource, false, requestInSpec, request), setting(resource, true, limitInSpec, limit));
     }
@@ -126,47 +137,44 @@ public final class PodSizer {
         return inSpec % Resource.CORE == 0 ? resource.roundLimit(amount) : resource.roundUp(amount);
     }
 
-    private static boolean isEqual(Resources resources, Resource resource) {
+    private static boolean areEqual(Resources resources, Resource resource) {
         return resource.limit(resources) != ABSENT && resource.request(resources) == resource.limit(resources);
     }
 
     /** True for the one resource whose difference of request and limit keeps the pod from becoming Guaranteed. */
     private static boolean mustDiffer(Resources resources, Resource resource) {
-        return !isEqual(resources, resource) && (resource == CPU || isEqual(resources, CPU));
+        return !areEqual(resources, resource) && (resource == CPU || areEqual(resources, CPU));
     }
 
-    /** Rounds a need and caps it at the node's size. Neither step alone changes the current value. */
-    private static Need fit(Need need, long rounded, long inSpec, long most) {
+    /** Returns the need as {@code rounded}, and at most {@code highest}. Neither crosses the spec's value. */
+    private static Need fit(Need need, long rounded, long inSpec, long highest) {
         if (need.amount() <= inSpec) {
             return need.amount() == ABSENT ? need : need.withAmount(Math.min(rounded, inSpec));
         }
-        return rounded <= most
-                ? need.withAmount(rounded)
-                : new Need(
-                        Math.max(inSpec, most),
-                        need.amount() > most ? new Basis(Kind.NODE_SIZE) : need.basis(),
-                        need.doubt());
+        Basis basis = need.amount() > highest ? new Basis(Kind.NODE_SIZE) : need.basis();
+        return rounded <= highest ? need.withAmount(rounded) : new Need(Math.max(inSpec, highest), basis, need.doubt());
     }
 
+    /** Returns true if there is no advice, because the need may be too low, and does not exceed the spec's value. */
     private static boolean isWithheld(Need need, long inSpec) {
         return need.doubt() != null && need.amount() <= inSpec;
     }
 
     private ResourceSetting setting(Resource resource, boolean isLimit, long inSpec, Need need) {
         long amount = need.amount();
-        boolean livesOnPod = inSpec == ABSENT && resource.isSetIn(spec.podLevel());
-        if (isWithheld(need, inSpec) || (livesOnPod && need.doubt() != null)) {
+        boolean sharesPodValue = inSpec == ABSENT && resource.isSetIn(spec.podLevel());
+        if (isWithheld(need, inSpec) || (sharesPodValue && need.doubt() != null)) {
             return withheld(resource, isLimit, inSpec, need);
         }
-        if (livesOnPod) {
+        if (sharesPodValue) {
             return new ResourceSetting(resource, isLimit, inSpec, amount, ABSENT, null, need.basis());
         }
         boolean isCrowdedOut = !isLimit && need.basis().kind() == Basis.Kind.CPU_CONTENTION;
         boolean isOptional = inSpec <= 0 && ((qos == QosClass.BESTEFFORT && !isCrowdedOut) || !spec.isKnown());
-        Change change = isOptional || amount == inSpec ? null : amount > inSpec ? Change.RAISE : Change.LOWER;
         long recommended = Math.max(inSpec, amount); // only a history can show that less is enough
-        if (isLimit && recommended == inSpec) {
-            change = null; // a high limit costs nothing
+        Change change = amount > inSpec ? Change.RAISE : Change.LOWER;
+        if (isOptional || amount == inSpec || (isLimit && recommended == inSpec)) {
+            change = null; // a limit is never too high, because it costs nothing
         }
         return new ResourceSetting(
                 resource, isLimit, inSpec, amount, isOptional && inSpec == 0 ? 0 : recommended, change, need.basis());
@@ -176,6 +184,7 @@ public final class PodSizer {
         return ResourceSetting.withheld(resource, isLimit, inSpec, Objects.requireNonNull(need.doubt()));
     }
 
+    /** Returns the setting for a limit that the spec lacks. It has no value if the pod or the node bounds it anyway. */
     private ResourceSetting optionalLimit(Need limit, ResourceSetting request, long gap) {
         Resource resource = request.resource();
         if (limit.doubt() != null) {
@@ -195,29 +204,30 @@ public final class PodSizer {
                 : Math.max(0, size - Math.max(0, resource.in(spec.overhead().rounded())));
     }
 
-    /** The highest round request with which the pod still fits an empty node. */
+    /** Returns the container's highest round request with which the pod still fits an empty node. */
     private long room(ContainerSpec container, Resource resource) {
-        long beside = sum(each ->
+        long otherRequests = podTotal(each ->
                         each.name().equals(container.name()) ? UNLIMITED : request(each, resource, PodSizer::higher))
                 - UNLIMITED;
-        return resource.roundDown(Math.max(0, nodeSize(resource) - beside));
+        return resource.roundDown(Math.max(0, nodeSize(resource) - otherRequests));
     }
 
     private static long higher(ResourceSetting setting) {
         return Math.max(setting.inSpec(), setting.recommended());
     }
 
-    private long request(ContainerSpec container, Resource resource, ToLongFunction<ResourceSetting> which) {
+    /** Returns the chosen value of a sized container's request, or else the request in the spec; at least 0. */
+    private long request(ContainerSpec container, Resource resource, ToLongFunction<ResourceSetting> valueOf) {
         Sized known = sized.get(container.name());
         return Math.max(
                 0,
                 known == null
                         ? resource.request(container.resources())
-                        : which.applyAsLong(known.of(resource).request));
+                        : valueOf.applyAsLong(known.of(resource).request));
     }
 
     /** The most that containers request at the same time, as in {@link PodResources}. */
-    private long sum(ToLongFunction<ContainerSpec> request) {
+    private long podTotal(ToLongFunction<ContainerSpec> request) {
         long running = 0;
         long most = 0;
         for (ContainerSpec init : spec.initContainers()) {
@@ -231,50 +241,53 @@ public final class PodSizer {
         return Math.max(most, running);
     }
 
-    /** The API server rejects a pod whose containers request more than the pod, or have a higher limit. The pod's values never fall. */
+    /** Returns the values of spec.resources that must rise; they never fall. */
     private List<ResourceSetting> podSettings(Resource resource) {
+        // The API server rejects a pod whose containers request more than the pod, or have a higher limit.
         Resources pod = spec.podLevel();
         if (!resource.isSetIn(pod)) {
             return List.of();
         }
         long requestInSpec = resource.request(pod);
         long limitInSpec = resource.limit(pod);
-        long most = resource.roundDown(nodeSize(resource));
-        // Containers without a request live on the pod's. Their page cache must not raise its limit.
-        long needed = sum(each -> request(each, resource, one -> Math.max(one.inSpec(), one.need())));
-        long belowLimit = limitInSpec == ABSENT ? most : Math.min(most, resource.roundDown(limitInSpec - 1));
-        long sum = Math.max(Math.min(needed, belowLimit), sum(each -> request(each, resource, PodSizer::higher)));
+        long nodeMax = resource.roundDown(nodeSize(resource));
+        // Containers without a request share the pod's. Their page cache must not raise its limit.
+        long needed = podTotal(each -> request(each, resource, one -> Math.max(one.inSpec(), one.need())));
+        long belowLimit = limitInSpec == ABSENT ? nodeMax : Math.min(nodeMax, resource.roundDown(limitInSpec - 1));
+        long sum = Math.max(Math.min(needed, belowLimit), podTotal(each -> request(each, resource, PodSizer::higher)));
         Need request = new Need(sum, Kind.SUM_OF_REQUESTS);
-        Need limit = request;
+        Need limit = raisedForContainers(request, resource, limitInSpec, nodeMax);
+        request = fit(request, resource.roundUp(sum), requestInSpec, Math.max(nodeMax, sum));
+        if (requestInSpec != ABSENT && !areEqual(pod, resource)) {
+            limit = limit.atLeast(request.amount() + (mustDiffer(pod, resource) ? 1 : 0), Kind.SUM_OF_REQUESTS);
+        }
+        boolean staysEqual = areEqual(pod, resource);
+        long amount = limit.amount();
+        long rounded = staysEqual ? roundBoth(resource, amount, limitInSpec) : resource.roundLimit(amount);
+        long highestLimit = staysEqual || amount <= nodeMax ? Math.max(nodeMax, amount) : rounded;
+        limit = fit(limit, rounded, limitInSpec, highestLimit);
+        return Stream.of(
+                        raised(resource, false, requestInSpec, staysEqual ? limit : request),
+                        raised(resource, true, limitInSpec, limit))
+                .filter(setting -> setting.inSpec() != ABSENT && setting.need() > setting.inSpec())
+                .toList();
+    }
+
+    /** Raises the pod's limit for each container that it has held back, or that needs or gets more than it allows. */
+    private Need raisedForContainers(Need limit, Resource resource, long limitInSpec, long nodeMax) {
         for (Sized each : sized.values()) {
             if (each.heldByPod.contains(resource)) {
-                long more = nextPodLimit(resource, each.needs.limit(resource), limitInSpec);
-                limit = limit.atLeast(Math.min(most, more), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
+                long next = nextPodLimit(resource, each.needs.limit(resource), limitInSpec);
+                limit = limit.atLeast(Math.min(nodeMax, next), resource == CPU ? Kind.THROTTLED_BY_POD : Kind.OOM_KILL);
             }
             if (resource == MEMORY && exceedsPodsMemory(each)) {
                 Need need = each.needs.memoryLimit();
-                limit = limit.atLeast(need.withAmount(Math.min(most, need.amount())));
+                limit = limit.atLeast(need.withAmount(Math.min(nodeMax, need.amount())));
             }
             ResourceSetting own = each.of(resource).limit;
             limit = own.change() == Change.RAISE ? limit.atLeast(own.need(), Kind.HIGHEST_CONTAINER_LIMIT) : limit;
         }
-        request = fit(request, resource.roundUp(sum), requestInSpec, Math.max(most, sum));
-        if (requestInSpec != ABSENT && !isEqual(pod, resource)) {
-            limit = limit.atLeast(request.amount() + (mustDiffer(pod, resource) ? 1 : 0), Kind.SUM_OF_REQUESTS);
-        }
-        long rounded = isEqual(pod, resource)
-                ? roundBoth(resource, limit.amount(), limitInSpec)
-                : resource.roundLimit(limit.amount());
-        limit = fit(
-                limit,
-                rounded,
-                limitInSpec,
-                isEqual(pod, resource) || limit.amount() <= most ? Math.max(most, limit.amount()) : rounded);
-        return Stream.of(
-                        raised(resource, false, requestInSpec, isEqual(pod, resource) ? limit : request),
-                        raised(resource, true, limitInSpec, limit))
-                .filter(setting -> setting.inSpec() != ABSENT && setting.need() > setting.inSpec())
-                .toList();
+        return limit;
     }
 
     /** The next value for the pod's limit. Takes a first estimate unless the container's need is known, because its own limit may hide that need. */
@@ -298,28 +311,28 @@ public final class PodSizer {
 
     /** The amount that the scheduler reserves for the pod. */
     private long podRequest(
-            Resource resource, List<ResourceSetting> podSettings, ToLongFunction<ResourceSetting> which) {
+            Resource resource, List<ResourceSetting> podSettings, ToLongFunction<ResourceSetting> valueOf) {
         long own = resource.request(spec.podLevel());
         for (ResourceSetting setting : podSettings) {
-            own = setting.resource() == resource && !setting.isLimit() ? which.applyAsLong(setting) : own;
+            own = setting.resource() == resource && !setting.isLimit() ? valueOf.applyAsLong(setting) : own;
         }
         long overhead = Math.max(0, resource.in(spec.overhead().rounded()));
-        return overhead + (own != ABSENT ? own : sum(each -> request(each, resource, which)));
+        return overhead + (own != ABSENT ? own : podTotal(each -> request(each, resource, valueOf)));
     }
 
     /** Splits the pod's savings among its containers. There are none if an init container or spec.resources sets the pod's request. */
     private long surplus(Sized container, Resource resource) {
-        long own = unused(container.of(resource).request);
-        if (own == 0) {
+        long ownUnused = unused(container.of(resource).request);
+        if (ownUnused == 0) {
             return 0;
         }
-        long all = 0;
+        long allUnused = 0;
         for (Sized each : sized.values()) {
-            all += unused(each.of(resource).request);
+            allUnused += unused(each.of(resource).request);
         }
         long freed = podRequest(resource, List.of(), ResourceSetting::inSpec)
                 - podRequest(resource, List.of(), each -> each.inSpec() - unused(each));
-        return Math.round((double) freed / all * own);
+        return Math.round((double) freed / allUnused * ownUnused);
     }
 
     private static long unused(ResourceSetting request) {
@@ -343,7 +356,7 @@ public final class PodSizer {
                     settings,
                     needsMore ? List.copyOf(ofPod) : List.of(),
                     each.needs.observed(),
-                    both(resource -> surplus(each, resource)),
+                    perResource(resource -> surplus(each, resource)),
                     notes(name, each)));
         });
         Duration observed = Stream.concat(
@@ -358,12 +371,12 @@ public final class PodSizer {
                 workload,
                 List.copyOf(containers),
                 observed,
-                both(each -> podRequest(each, ofPod, ResourceSetting::confirmed)),
-                both(each -> podRequest(each, ofPod, ResourceSetting::applied)
+                perResource(each -> podRequest(each, ofPod, ResourceSetting::confirmed)),
+                perResource(each -> podRequest(each, ofPod, ResourceSetting::applied)
                         - podRequest(each, ofPod, ResourceSetting::inSpec)));
     }
 
-    private static Quantities both(ToLongFunction<Resource> amount) {
+    private static Quantities perResource(ToLongFunction<Resource> amount) {
         return new Quantities(amount.applyAsLong(CPU), amount.applyAsLong(MEMORY));
     }
 

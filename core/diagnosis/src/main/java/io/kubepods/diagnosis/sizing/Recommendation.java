@@ -28,7 +28,7 @@ public record Recommendation(
     /** One core is worth as much as this memory. Clouds rent out general machines in this proportion. */
     public static final long BYTES_PER_CORE = 4L << 30;
 
-    /** Withholds all values. */
+    /** Returns a recommendation without values, for a container that was not observed. */
     public static Recommendation unobserved(String container, Resources inSpec) {
         Stream<ResourceSetting> requests = Stream.of(Resource.values())
                 .map(each -> ResourceSetting.withheld(each, false, each.request(inSpec), Basis.Kind.NOT_OBSERVED));
@@ -43,7 +43,7 @@ public record Recommendation(
                 List.of());
     }
 
-    /** The values of a resource that the container has a problem with can only rise. */
+    /** Returns a copy in which the values of the lacking resources can only rise, and count for no surplus. */
     public Recommendation withProblems(Set<Resource> lacking) {
         return new Recommendation(
                 container,
@@ -58,6 +58,7 @@ public record Recommendation(
                 notes);
     }
 
+    /** Returns a copy in which these settings replace those with the same name and the same value in the spec. */
     Recommendation with(List<ResourceSetting> others) {
         List<ResourceSetting> all = settings.stream()
                 .map(own -> others.stream()
@@ -76,7 +77,7 @@ public record Recommendation(
         return settings.get(resource == Resource.CPU ? 2 : 3);
     }
 
-    /** True if only instances that ended early are known. That is no advice yet, but counts for the workload's highest need. */
+    /** True if only runs that terminated early are known. They give no advice, but count for the workload's need. */
     public boolean isOfShortRuns() {
         return request(Resource.CPU).reason().kind() == Basis.Kind.SHORT_RUN;
     }

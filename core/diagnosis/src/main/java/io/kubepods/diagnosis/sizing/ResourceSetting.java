@@ -6,13 +6,13 @@ import io.kubepods.diagnosis.needs.Basis;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request or a limit. Amounts are in the unit of the resource.
+ * A request or a limit, with its current and its recommended value. Amounts are millicores or bytes.
  *
  * @param inSpec {@link Quantities#ABSENT} if the spec has none
  * @param need what was enough in the observed time; absent if it is withheld
  * @param recommended the value to write into the spec; absent if there is none
  * @param change null if the spec is good. A recommended value that the spec lacks is then optional.
- * @param reason for the need, or for withholding it
+ * @param reason the basis of the need, or why no need is given (it is then <em>withheld</em>)
  */
 public record ResourceSetting(
         Resource resource,
@@ -28,7 +28,7 @@ public record ResourceSetting(
         LOWER
     }
 
-    /** Such as {@code requests.cpu}. */
+    /** Returns the field's name, such as {@code requests.cpu}. */
     public String name() {
         return isLimit ? resource.limitName : resource.requestName;
     }
@@ -46,7 +46,7 @@ public record ResourceSetting(
         return new ResourceSetting(resource, isLimit, inSpec, Quantities.ABSENT, inSpec, null, new Basis(reason));
     }
 
-    /** Keeps only what gives the container more, and calls nothing enough. */
+    /** Returns this setting for a container with a problem: a raise stays, but "enough" or "too much" is withheld. */
     ResourceSetting withProblem() {
         if (reason.kind() == Basis.Kind.CAN_WAIT || reason.kind() == Basis.Kind.CULPRIT) {
             return this;

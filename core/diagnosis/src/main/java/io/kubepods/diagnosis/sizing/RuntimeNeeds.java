@@ -25,14 +25,15 @@ final class RuntimeNeeds {
 
     private RuntimeNeeds() {}
 
-    /** True if a lower memory limit is known to leave its heap as it is. */
+    /** Returns true if a lower memory limit is known to leave the runtime's heap as it is. */
     static boolean hasFixedHeap(RuntimeFacts runtime) {
         Heap heap = runtime.heap();
         return heap != null && heap.isFixed() && runtime.isProven() && !heap.isWholeRuntime();
     }
 
     /**
-     * If GOMEMLIMIT follows the memory limit, that limit never falls below twice the peak use, because Go needs room to collect.
+     * Keeps the needs from falling below what the heap and the garbage collector need. A busy collector withholds all.
+     * If GOMEMLIMIT follows the memory limit, that limit never falls below twice the peak: Go needs room to collect.
      *
      * @param peakBytes the most memory that the kernel could not have reclaimed
      * @param isBypassed true if memory outside the runtime fills much of the limit, so that the use does not follow that limit
@@ -49,9 +50,9 @@ final class RuntimeNeeds {
         if (heap != null && heap.isWholeRuntime()) {
             // Near GOMEMLIMIT, Go collects all the time.
             limit = heap.isFixed()
-                    ? atLeast(
+                    ? keepAtLeast(
                             limit, heap.fittingLimit(), MEMORY.limit(inSpec), new Basis(Kind.WHOLE_HEAP, heap.bytes()))
-                    : atLeast(limit, 2 * peakBytes, MEMORY.limit(inSpec), new Basis(Kind.ROOM_TO_COLLECT));
+                    : keepAtLeast(limit, 2 * peakBytes, MEMORY.limit(inSpec), new Basis(Kind.ROOM_TO_COLLECT));
             if (heap.fillsAnyLimit(MEMORY.limit(inSpec)) && !isBypassed) {
                 request = request.withAmount(Math.min(request.amount(), MEMORY.limit(inSpec)));
                 limit = limit.withAmount(Math.min(limit.amount(), MEMORY.limit(inSpec)));
@@ -60,23 +61,23 @@ final class RuntimeNeeds {
             // All that was measured may be beside the heap.
             long whole = Math.max(heap.fittingLimit(), heap.bytes() + peakBytes);
             Basis basis = new Basis(Kind.WHOLE_HEAP, heap.bytes());
-            request = MEMORY.request(inSpec) > 0 ? atLeast(request, whole, MEMORY.request(inSpec), basis) : request;
-            limit = atLeast(limit, whole, MEMORY.limit(inSpec), basis);
+            request = MEMORY.request(inSpec) > 0 ? keepAtLeast(request, whole, MEMORY.request(inSpec), basis) : request;
+            limit = keepAtLeast(limit, whole, MEMORY.limit(inSpec), basis);
         }
-        if (runtime.choosesCollector() && isLargeForJvm(inSpec)) {
-            cpuLimit = atLeast(cpuLimit, 2 * Resource.CORE, CPU.limit(inSpec), new Basis(Kind.KEEPS_COLLECTOR));
-            limit = atLeast(limit, G1_BYTES, MEMORY.limit(inSpec), new Basis(Kind.KEEPS_COLLECTOR, limit.amount()));
+        if (runtime.choosesCollector() && allowsG1(inSpec)) {
+            cpuLimit = keepAtLeast(cpuLimit, 2 * Resource.CORE, CPU.limit(inSpec), new Basis(Kind.KEEPS_COLLECTOR));
+            limit = keepAtLeast(limit, G1_BYTES, MEMORY.limit(inSpec), new Basis(Kind.KEEPS_COLLECTOR, limit.amount()));
         }
         return new Needs(needs.cpuRequest(), cpuLimit, request, limit, needs.observed());
     }
 
-    private static boolean isLargeForJvm(Resources inSpec) {
+    private static boolean allowsG1(Resources inSpec) {
         return (CPU.limit(inSpec) <= 0 || CPU.limit(inSpec) > Resource.CORE)
                 && (MEMORY.limit(inSpec) <= 0 || MEMORY.limit(inSpec) >= G1_BYTES);
     }
 
-    /** Keeps a value from falling, but does not raise it. */
-    private static Need atLeast(Need need, long least, long inSpec, Basis basis) {
+    /** Raises a known need to {@code least}, but not above the spec's value. So it only keeps a value from falling. */
+    private static Need keepAtLeast(Need need, long least, long inSpec, Basis basis) {
         return need.amount() < 0
                 ? need
                 : need.atLeast(new Need(inSpec > 0 ? Math.min(least, inSpec) : least, basis, null));
@@ -85,7 +86,7 @@ final class RuntimeNeeds {
     /**
      * Raises the limit after an OOM kill further, if it would still not hold the heap.
      *
-     * @param atKill has the victim's command line, which the next instance may not have shown yet
+     * @param atKill the victim's runtime and command line, which the next instance may not have shown yet
      */
     static Needs afterKill(
             Needs needs, @Nullable ContainerDiagnostics observed, ContainerSpec spec, Supplier<Optional<RuntimeFacts>> atKill) {
@@ -100,8 +101,7 @@ final class RuntimeNeeds {
         if (heap == null || !heap.isTooLargeFor(limitNow)) {
             return needs;
         }
-
-        long holding = HeapSteps.limit(heap, limitNow);
-        return needs.withLimit(MEMORY, limit.withAmount(Math.max(limit.amount(), holding)));
+        long limitForHeap = HeapSteps.limit(heap, limitNow);
+        return needs.withLimit(MEMORY, limit.withAmount(Math.max(limit.amount(), limitForHeap)));
     }
 }

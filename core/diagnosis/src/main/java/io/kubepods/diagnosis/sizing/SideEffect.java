@@ -13,10 +13,10 @@ import java.util.function.Function;
 
 /** Something else that changes with the recommended values. */
 public sealed interface SideEffect {
-    /** The pod is BestEffort, so all values are optional. */
+    /** The pod is BestEffort, so all values are optional. Setting one makes it Burstable. */
     record BecomesBurstable() implements SideEffect {}
 
-    /** The alternative to a higher CPU limit, and its cost. */
+    /** What removing the CPU limit, instead of raising it, would do to the QoS class and to oom_score_adj. */
     record WithoutCpuLimit(QosClass from, QosClass to, int oomScoreAdj) implements SideEffect {
         static WithoutCpuLimit of(PodSpec spec, ContainerSpec container, long memoryCapacity) {
             Resources resources = new Resources(
@@ -34,6 +34,7 @@ public sealed interface SideEffect {
         }
     }
 
+    /** The runtime adapts to the memory limit, so the need may change with a new limit. */
     record RuntimeAdapts(AdaptiveRuntime runtime) implements SideEffect {}
 
     record PodNeedsMore(ResourceSetting setting) implements SideEffect {}

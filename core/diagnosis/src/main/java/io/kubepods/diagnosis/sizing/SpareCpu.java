@@ -17,10 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** Bounds the CPU limit of a container that never catches up. Such a container may use any limit in full, and make its neighbours wait. */
 final class SpareCpu {
     /** A higher limit may fill this share of the node's CPUs. The rest is for the neighbours' bursts, and for system services. */
-    private static final double HIGHEST_USE = 0.75;
+    private static final double MAX_NODE_SHARE = 0.75;
 
     private SpareCpu() {}
 
+    /**
+     * Caps a raise at what the node can spare, in whole cores. For example, 8 cores of which other servers use 2.5
+     * allow 0.75 × 8 - 2.5 = 3.5, so 3. One core and the container's request are always allowed.
+     */
     static Needs cap(Needs needs, NodeModel model, @Nullable Pod pod, String container) {
         long allocatable = model.status().allocatable().cpuMillis();
         if (pod == null || allocatable <= 0) {
@@ -29,13 +33,13 @@ final class SpareCpu {
         PodSpec spec = pod.info().spec();
         Resources own = spec.container(container).resources();
         long limitInSpec = CPU.limit(own) > 0 ? CPU.limit(own) : CPU.limit(spec.podLevel());
-        long spare = spare(model, pod, container, allocatable) / Resource.CORE * Resource.CORE;
-        long most = Math.max(Math.max(spare, Resource.CORE), CPU.request(own));
-        if (needs.cpuLimit().amount() <= Math.max(most, limitInSpec)) {
+        long spareMillis = spare(model, pod, container, allocatable) / Resource.CORE * Resource.CORE;
+        long maxMillis = Math.max(Math.max(spareMillis, Resource.CORE), CPU.request(own));
+        if (needs.cpuLimit().amount() <= Math.max(maxMillis, limitInSpec)) {
             return needs;
         }
-        boolean isWorthRollout = most >= FirstEstimate.LEAST_RAISE * limitInSpec;
-        long limit = isWorthRollout ? most : limitInSpec;
+        boolean isWorthRollout = maxMillis >= FirstEstimate.LEAST_RAISE * limitInSpec;
+        long limit = isWorthRollout ? maxMillis : limitInSpec;
         // The measured use can be slightly above the limit, and a limit must cover its request.
         Need request = needs.cpuRequest().withAmount(Math.min(needs.cpuRequest().amount(), limit));
         return needs.withRequest(CPU, request).withLimit(CPU, new Need(limit, Basis.Kind.NODE_SIZE));
@@ -43,7 +47,7 @@ final class SpareCpu {
 
     /** The CPU that the node can spare for one replica. Its replicas here share that, because all get the new limit. Batch work of others does not count. */
     private static long spare(NodeModel model, Pod pod, String container, long allocatable) {
-        double left = HIGHEST_USE * allocatable;
+        double leftMillis = MAX_NODE_SHARE * allocatable;
         int replicas = 0;
         for (ContainerState each : model.shownContainers()) {
             Pod other = each.pod().fromApi();
@@ -53,9 +57,9 @@ final class SpareCpu {
                     && WorkloadId.of(other).equals(WorkloadId.of(pod))) {
                 replicas++;
             } else if (cores > 0 && Clients.of(other) != Clients.NONE) {
-                left -= Resource.CORE * cores;
+                leftMillis -= Resource.CORE * cores;
             }
         }
-        return Math.round(left / Math.max(1, replicas));
+        return Math.round(leftMillis / Math.max(1, replicas));
     }
 }

@@ -13,27 +13,25 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
-/** The needs of containers that ended in the last hour. */
+/** Keeps the needs of containers that terminated in the last hour. */
 final class TerminatedInstances {
-    private static final int MAX = 128;
+    private static final int MAX_INSTANCES = 128;
 
-    /** Choosing takes as long for one as for several. */
+    /** How far below the maximum a full list is trimmed. Choosing takes as long for one instance as for several. */
     private static final int DROPPED_AT_ONCE = 8;
 
     private static final FairShare<Terminated> FAIR =
             FairShare.<Terminated>byNamespace(each -> each.pod.namespace()).thenBy(each -> each.pod.workload());
 
-    /** The newest first. */
+    /** The instances, the newest first. */
     private final List<Terminated> all = new ArrayList<>();
 
     private final AtomicLong dropped = new AtomicLong();
 
     record Terminated(Pod pod, String name, String id, Needs needs, long time, boolean isSeenFromBirth) {
-        /**
-         * True if it may not have come to its work. A job's whole run counts, unless it failed.
-         * A short run can raise the workload's recommended memory, but does not count as observed time.
-         */
+        /** Returns true if the run may have ended before its real work. A job's whole run counts, unless it failed. */
         boolean isShort() {
+            // A short run can raise the workload's recommended memory, but does not count as observed time.
             Pod.Container status = pod.containers().get(id);
             ContainerExit exit = status == null ? null : status.exit();
             boolean hasFailed = exit != null
@@ -43,6 +41,7 @@ final class TerminatedInstances {
                     && (!Advisor.isJob(pod) || !isSeenFromBirth || hasFailed);
         }
 
+        /** Returns true if the other pod is of the same workload, and has this container with the same spec. */
         boolean isLike(Pod other, String container) {
             return name.equals(container)
                     && WorkloadId.of(pod).equals(WorkloadId.of(other))
@@ -61,14 +60,14 @@ final class TerminatedInstances {
         return all.stream().collect(Collectors.groupingBy(each -> WorkloadId.of(each.pod)));
     }
 
-    /** If there are too many, the largest workload of the largest namespace loses some. */
+    /** Adds an instance. If there are too many, the largest workload of the largest namespace loses some. */
     void add(Terminated instance) {
         all.addFirst(instance);
-        if (all.size() <= MAX) {
+        if (all.size() <= MAX_INSTANCES) {
             return;
         }
-        for (Terminated oldest : FAIR.trim(new ArrayList<>(all), MAX - DROPPED_AT_ONCE)) {
-            // Crash loops must not push out what matters.
+        for (Terminated oldest : FAIR.trim(new ArrayList<>(all), MAX_INSTANCES - DROPPED_AT_ONCE)) {
+            // Drops the short run with the lowest need first, so that crash loops do not push out full runs.
             WorkloadId workload = WorkloadId.of(oldest.pod);
             List<Terminated> ofWorkload = all.stream()
                     .filter(each -> WorkloadId.of(each.pod).equals(workload))
@@ -99,7 +98,7 @@ final class TerminatedInstances {
                 : new Terminated(pod, instance.name, instance.id, instance.needs, instance.time, instance.isSeenFromBirth);
     }
 
-    /** A replica that ran long enough has exported its needs. */
+    /** Returns true for a deleted replica that ran long enough, because it has exported its needs itself. */
     private static boolean isUseless(Terminated instance, PodSource source) {
         return !Advisor.isJob(instance.pod) && !instance.isShort() && source.find(instance.pod.uid()) == null;
     }
