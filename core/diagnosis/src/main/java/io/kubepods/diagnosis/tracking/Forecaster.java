@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the limit that each growing container reaches first: its own, its pod's or the node's. */
 public final class Forecaster {
     /** The share of a limit that is negligible. */
-    private static final double LITTLE = 0.02;
+    private static final double SMALL_SHARE = 0.02;
 
     private final NodeModel model;
     private final Map<ContainerDiagnostics, Trend> growing = new HashMap<>();
@@ -37,9 +37,9 @@ public final class Forecaster {
         this.model = model;
     }
 
-    /** Call after a sample. */
-    public static void update(NodeModel model, TerminationLog ends) {
-        Forecaster node = new Forecaster(model);
+    /** Sets or clears the forecast of each container. Call after a sample. */
+    public static void update(NodeModel model, TerminationLog log) {
+        Forecaster forecaster = new Forecaster(model);
         List<ContainerState> containers = model.shownContainers();
         for (int i = 0; i < containers.size(); i++) {
             ContainerState container = containers.get(i);
@@ -49,14 +49,17 @@ public final class Forecaster {
             if (trend != null
                     && !container.cgroup().isEmpty()
                     && !container.pod().runsGuest()) {
-                node.add(observed, trend, ends);
+                forecaster.add(observed, trend, log);
             }
         }
-        node.growing.forEach((observed, trend) -> observed.setForecast(node.forecast(observed, trend, ends)));
+        forecaster.growing.forEach((each, trend) -> each.setForecast(forecaster.forecast(each, trend, log)));
     }
 
-    /** A heap stops at its maximum, also with a leak in it. Other bounds are trusted until a kill refutes them. */
-    private void add(ContainerDiagnostics observed, Trend trend, TerminationLog ends) {
+    /**
+     * Adds a container to {@link #growing}, unless an option of its program bounds its memory. A heap stops at its
+     * maximum, also with a leak in it. Other bounds are trusted until a kill refutes them, and get their own forecast.
+     */
+    private void add(ContainerDiagnostics observed, Trend trend, TerminationLog log) {
         ContainerState container = observed.container();
         long limit = container.limit(CgroupFile.MEMORY_MAX);
         long most = Value.isNumber(limit)
@@ -67,18 +70,18 @@ public final class Forecaster {
                 container.pod().spec().container(container.name()).runtime(),
                 trend.toBytes(),
                 most);
-        if (bound == null || observed.bypassesBound(most) || (!bound.isHeap() && beforeKill(container, ends) != null)) {
+        if (bound == null || observed.bypassesBound(most) || (!bound.isHeap() && beforeKill(container, log) != null)) {
             growing.put(observed, trend);
         } else if (!bound.isHeap() && trend.seconds() >= Urgency.MIN_SECONDS) {
             observed.setForecast(Forecast.towards(trend, bound.option(), bound.bytes()));
         }
     }
 
-    private @Nullable Forecast forecast(ContainerDiagnostics observed, Trend trend, TerminationLog ends) {
+    /** Returns the most urgent forecast of the three limits; null if there is none. */
+    private @Nullable Forecast forecast(ContainerDiagnostics observed, Trend trend, TerminationLog log) {
         ContainerState container = observed.container();
-        Trend beforeKill = beforeKill(container, ends);
+        Trend beforeKill = beforeKill(container, log);
         Room own = ownRoom(container, trend);
-
         return Stream.of(own, podsRoom(container, trend, own), nodesRoom(container, trend))
                 .flatMap(Stream::ofNullable)
                 .flatMap(room -> Stream.ofNullable(Forecast.of(trend, room, beforeKill)))
@@ -87,7 +90,7 @@ public final class Forecaster {
                 .orElse(null);
     }
 
-    /** The kubelet gives a container without a limit that of spec.resources. */
+    /** Returns the room below the container's own limit; null if it has none, or only that of spec.resources. */
     private static @Nullable Room ownRoom(ContainerState container, Trend trend) {
         long limit = container.limit(CgroupFile.MEMORY_MAX);
         return Value.isNumber(limit) && container.pod().spec().hasOwnMemoryLimit(container.name())
@@ -95,19 +98,20 @@ public final class Forecaster {
                 : null;
     }
 
+    /** Returns the room below the pod's limit; null if there is no such limit, or it does not matter. */
     private @Nullable Room podsRoom(ContainerState container, Trend trend, @Nullable Room own) {
         Cgroup pod = container.pod().cgroup();
-        long free = free(pod);
+        long free = freeBytes(pod);
         if (pod == null || free == Value.MAX) {
             return null;
         }
         long limit = pod.sample().single(CgroupFile.MEMORY_MAX);
         // A pod's limit is often that of its only container, and the sandbox takes a little of it.
-        boolean isLikeOwn = own != null && free > own.freeBytes() - LITTLE * limit && limit <= own.limitBytes();
-        return isLikeOwn ? null : shared(container, trend, Limit.POD, limit, free);
+        boolean isLikeOwn = own != null && free > own.freeBytes() - SMALL_SHARE * limit && limit <= own.limitBytes();
+        return isLikeOwn ? null : sharedRoom(container, trend, Limit.POD, limit, free);
     }
 
-    /** The kubelet evicts pods if the node or all pods together have less left than its threshold. */
+    /** Returns the room until the kubelet evicts: when the node or all pods have less left than its threshold. */
     private @Nullable Room nodesRoom(ContainerState container, Trend trend) {
         NodeMemory memory = model.node().memory();
         if (memory.available() < 0 || memory.total() < 0) {
@@ -116,14 +120,14 @@ public final class Forecaster {
         Cgroup pod = container.pod().cgroup();
         long free = memory.available();
         for (Cgroup above = pod == null ? null : pod.parent(); above != null; above = above.parent()) {
-            free = Math.min(free, free(above));
+            free = Math.min(free, freeBytes(above));
         }
         long untilEviction = free - Math.max(0, memory.evictionThreshold());
-        return shared(container, trend, Limit.NODE, memory.total(), untilEviction);
+        return sharedRoom(container, trend, Limit.NODE, memory.total(), untilEviction);
     }
 
     /** What is left below memory.max when all cache is reclaimed; {@link Value#MAX} without a limit, or if that is unknown. */
-    private static long free(@Nullable Cgroup cgroup) {
+    private static long freeBytes(@Nullable Cgroup cgroup) {
         if (cgroup == null) {
             return Value.MAX;
         }
@@ -134,11 +138,11 @@ public final class Forecaster {
     }
 
     /**
-     * Returns null if this container has little part in filling the limit. Others count unless their growth is much younger, or their own limit
-     * stops them first.
+     * Returns the room below a shared limit, with the others' growth; null if this container has little part in filling
+     * it. Others count unless their growth is much younger, or their own limit stops them first.
      */
-    private @Nullable Room shared(ContainerState container, Trend own, Limit kind, long limit, long free) {
-        double sum = 0;
+    private @Nullable Room sharedRoom(ContainerState container, Trend own, Limit kind, long limit, long freeBytes) {
+        double othersRate = 0;
         double fastest = 0;
         for (Map.Entry<ContainerDiagnostics, Trend> each : growing.entrySet()) {
             ContainerState other = each.getKey().container();
@@ -147,19 +151,19 @@ public final class Forecaster {
             if (other != container
                     && (kind == Limit.NODE || other.pod() == container.pod())
                     && 2 * trend.seconds() >= own.seconds()
-                    && (room == null || room.freeBytes() > free)) {
-                sum += trend.bytesPerSecond();
+                    && (room == null || room.freeBytes() > freeBytes)) {
+                othersRate += trend.bytesPerSecond();
                 fastest = Math.max(fastest, trend.bytesPerSecond());
             }
         }
-        boolean matters = 3 * own.bytesPerSecond() >= fastest && own.toBytes() - own.fromBytes() >= LITTLE * limit;
-        return matters ? new Room(kind, limit, free, sum) : null;
+        boolean matters = 3 * own.bytesPerSecond() >= fastest && own.toBytes() - own.fromBytes() >= SMALL_SHARE * limit;
+        return matters ? new Room(kind, limit, freeBytes, othersRate) : null;
     }
 
-    /** A kill at a lower limit says nothing about this one. */
-    private static @Nullable Trend beforeKill(ContainerState container, TerminationLog ends) {
+    /** Returns the growth before the container's last OOM kill, or null. Kills at a lower limit do not count. */
+    private static @Nullable Trend beforeKill(ContainerState container, TerminationLog log) {
         long limit = container.limit(CgroupFile.MEMORY_MAX);
-        return ends.all().stream()
+        return log.all().stream()
                 .filter(end -> end.cause() == TerminationCause.OOM
                         && end.podUid().equals(container.pod().uid()))
                 .filter(end -> end.oom() == null

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Fills the gaps that failed checks leave in a pod's diagnosis with the verdicts from before. */
+/** Keeps a pod's earlier problems and harms (reasons for alerts) for the checks that have thrown an exception. */
 final class LastVerdicts {
     private LastVerdicts() {}
 
-    /** @param hasFailed tests the id of a check */
+    /** Adds the earlier problems whose check has failed to those found. {@code hasFailed} tests a check's id. */
     static List<OngoingProblem> addProblems(
             List<OngoingProblem> found, List<OngoingProblem> before, Predicate<String> hasFailed) {
         Stream<OngoingProblem> kept = before.stream()
@@ -21,8 +21,8 @@ final class LastVerdicts {
     }
 
     /**
-     * Keeps the harm of a termination whichever check has failed, because its verdict depends on the checks of the time before it.
-     * Such a harm expires by itself.
+     * Adds the earlier harms whose check has failed to those found. The harm of a termination is kept whichever check
+     * has failed, because it depends on the checks of the time before it. Such a harm expires by itself.
      *
      * @param hasFailed tests the id of a check
      */
@@ -33,7 +33,7 @@ final class LastVerdicts {
                 .filter(old -> found.stream().noneMatch(each -> replaces(each, old)))
                 .map(old -> switch (old) {
                     case Harm.Lasting lasting -> lasting.unconfirmed();
-                    case Harm.Terminated ended -> ended;
+                    case Harm.Terminated terminated -> terminated;
                 });
         return Stream.concat(found.stream(), kept).toList();
     }
@@ -43,7 +43,7 @@ final class LastVerdicts {
             return false;
         }
         return switch (old) {
-            case Harm.Terminated ended -> next instanceof Harm.Terminated other && other.id() == ended.id();
+            case Harm.Terminated terminated -> next instanceof Harm.Terminated other && other.id() == terminated.id();
             case Harm.Lasting lasting ->
                 next.labels().problem().equals(lasting.labels().problem())
                         && next.labels().container().equals(lasting.labels().container());

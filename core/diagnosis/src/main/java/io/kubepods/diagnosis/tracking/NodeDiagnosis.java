@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +41,10 @@ public final class NodeDiagnosis {
     private final Instant now;
     private final FactsCollector facts;
 
-    /** The newest first. */
-    private final List<Termination> ends;
+    /** The node's terminations, the newest first. */
+    private final List<Termination> terminations;
 
-    /** By the uid of the pod. */
+    /** The cached terminations of each pod with their problems, by the pod's uid. */
     private final Map<String, List<TerminationProblems.Judged>> judged = new HashMap<>();
 
     /** The ids of the checks that have thrown, by the uid of the pod. */
@@ -64,7 +65,7 @@ public final class NodeDiagnosis {
         onFailure = inputs.onFailure();
         this.now = now;
         facts = new FactsCollector(inputs, blames, terminations, now);
-        ends = terminations;
+        this.terminations = terminations;
     }
 
     public Advisor advisor() {
@@ -100,11 +101,12 @@ public final class NodeDiagnosis {
         return pods.apply(uid);
     }
 
-    /** The newest first. */
+    /** Returns the node's terminations, the newest first. */
     public List<Termination> ends() {
-        return ends;
+        return terminations;
     }
 
+    /** Returns the pod's problems, with the recommended values in their fixes. */
     public Diagnosis of(PodState pod) {
         return guarded(() -> withoutValues(pod)
                 .map(each -> withResize(withValues(each, pod.uid(), pod.namespace(), pod.name()), pod)));
@@ -115,7 +117,7 @@ public final class NodeDiagnosis {
         return of(pod).problems().stream().filter(each -> each.time() == null).toList();
     }
 
-    /** The owner may have followed the fix already. */
+    /** Adds a note to a raise if a resize of the pod is pending. The owner may have followed the fix already. */
     private static Problem withResize(Problem problem, PodState pod) {
         return pod.spec().resize() == Resize.PENDING && problem.raise().isPresent()
                 ? problem.toBuilder()
@@ -128,17 +130,18 @@ public final class NodeDiagnosis {
         return RaiseValues.fromAdvice(problem, advisor, namespace, name, pods.apply(uid));
     }
 
-    /** Its fixes lack the recommended values. The caller handles a failure. */
+    /** Returns the pod's problems without the recommended values. The caller handles an exception. */
     Diagnosis withoutValues(PodState pod) {
-        return Diagnosis.of(facts.of(pod), ends(pod.uid(), pod.namespace(), pod.name()), onFailureFor(pod.uid()));
+        return Diagnosis.of(
+                facts.of(pod), terminationProblems(pod.uid(), pod.namespace(), pod.name()), onFailureFor(pod.uid()));
     }
 
     /** Like {@link #withoutValues(PodState)}, for a pod without a cgroup. */
     Diagnosis withoutValues(String uid, String namespace, String name) {
-        return Diagnosis.ordered(ends(uid, namespace, name), List.of());
+        return Diagnosis.ordered(terminationProblems(uid, namespace, name), List.of());
     }
 
-    /** For a pod without a cgroup. */
+    /** Returns the problems of a pod without a cgroup, which are its terminations, with the recommended values. */
     public Diagnosis ofEnded(String uid, String namespace, String name) {
         return guarded(() -> withoutValues(uid, namespace, name).map(each -> withValues(each, uid, namespace, name)));
     }
@@ -150,7 +153,7 @@ public final class NodeDiagnosis {
                 each -> withValues(each, pod.uid(), pod.namespace(), pod.name()));
     }
 
-    /** A bug outside the checks costs only the verdicts on one pod. */
+    /** Runs a diagnosis, and turns an exception into "not checked". So a bug affects only one pod. */
     private Diagnosis guarded(Supplier<Diagnosis> diagnosis) {
         try {
             return diagnosis.get();
@@ -161,7 +164,7 @@ public final class NodeDiagnosis {
         }
     }
 
-    private List<Problem> ends(String uid, String namespace, String name) {
+    private List<Problem> terminationProblems(String uid, String namespace, String name) {
         List<TerminationProblems.Judged> own = judged(uid, namespace, name);
         if (own.isEmpty()) {
             return List.of();
@@ -176,12 +179,12 @@ public final class NodeDiagnosis {
                 .toList();
     }
 
-    /** The log keeps only the last records of a container, but its alert counts on. That count does not tell exit codes apart. */
+    /** Raises a problem's count to that of its alert, because the log keeps only a container's last records. */
     private Problem withCountOfAlert(Problem problem, List<Problem> kinds, String namespace, String name) {
-        if (problem.count() < TerminationLog.MAX_OF_CONTAINER
-                || kinds.stream()
-                        .anyMatch(each ->
-                                !each.equals(problem) && Objects.equals(each.container(), problem.container()))) {
+        // The alert does not tell exit codes apart, so this applies only if the container has one kind of termination.
+        Predicate<Problem> isOtherKind =
+                each -> !each.equals(problem) && Objects.equals(each.container(), problem.container());
+        if (problem.count() < TerminationLog.MAX_OF_CONTAINER || kinds.stream().anyMatch(isOtherKind)) {
             return problem;
         }
         int counted = alerts.get().stream()
@@ -196,12 +199,12 @@ public final class NodeDiagnosis {
         return problem.toBuilder().count(Math.max(problem.count(), counted)).build();
     }
 
-    /** Includes the terminations of earlier pods with this name. */
+    /** Returns the pod's terminations with their problems, including those of earlier pods with this name. */
     private List<TerminationProblems.Judged> judged(String uid, String namespace, String name) {
         return judged.computeIfAbsent(
                 uid,
                 _ -> TerminationProblems.judge(
-                        ends.stream()
+                        terminations.stream()
                                 .filter(end -> end.belongsTo(uid, namespace, name))
                                 .toList(),
                         now,
@@ -217,6 +220,7 @@ public final class NodeDiagnosis {
                 : TerminationProblems.Since.RUNS_AGAIN;
     }
 
+    /** Returns what has happened since the termination, such as whether the container runs again. */
     private TerminationProblems.Since since(Termination end) {
         PodState state = model.findPod(end.podUid());
         boolean runs = state != null

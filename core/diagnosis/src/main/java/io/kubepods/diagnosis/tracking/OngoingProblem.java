@@ -26,7 +26,10 @@ public record OngoingProblem(
         CRITICAL;
 
         public static Level of(int severity) {
-            return severity >= Problem.CRITICAL ? CRITICAL : severity >= Problem.WARNING ? WARNING : INFO;
+            if (severity >= Problem.CRITICAL) {
+                return CRITICAL;
+            }
+            return severity >= Problem.WARNING ? WARNING : INFO;
         }
 
         public String label() {

@@ -36,8 +36,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the problems of all pods between scrapes. The pods take turns, so that each is diagnosed once a minute. A pod with a new status or a new
- * end does not wait for its turn.
+ * Keeps the problems of all pods between scrapes, and their harms: what may open an alert. The pods take turns, so that
+ * each is diagnosed once a minute. A pod with a new status or a new termination does not wait for its turn.
  */
 public final class ProblemTracker {
     public static final int MAX_PROBLEMS = 1_000;
@@ -48,7 +48,7 @@ public final class ProblemTracker {
     /** A problem keeps its series and its level for this long, because one near its threshold comes and goes. */
     private static final long HELD_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-    private static final Duration END_WITHOUT_CGROUP = Duration.ofHours(1);
+    private static final Duration SHOWN_WITHOUT_CGROUP = Duration.ofHours(1);
 
     private static final FairShare<OngoingProblem> FAIR =
             FairShare.byNamespace(OngoingProblem::namespace).thenBy(OngoingProblem::pod);
@@ -56,7 +56,7 @@ public final class ProblemTracker {
     private final Function<String, @Nullable Pod> pods;
     private final Consumer<PodState> beforeDiagnosis;
 
-    /** By the pod's uid. */
+    /** What is kept of each pod between updates, by the pod's uid. */
     private Map<String, Tracked> tracked = new HashMap<>();
 
     private List<OngoingProblem> problems = List.of();
@@ -69,7 +69,7 @@ public final class ProblemTracker {
 
     private record Found(Problem problem, long at) {}
 
-    /** @param state null if the pod has no cgroup */
+    /** A pod to diagnose. Its {@code state} is null if it has no cgroup. */
     private record Subject(
             String uid,
             String namespace,
@@ -83,12 +83,12 @@ public final class ProblemTracker {
         List<OngoingProblem> problems = List.of();
         List<Harm> harms = List.of();
 
-        long turn;
+        long turn; // the number of the pod's last diagnosis; 0 if one is due at once
 
         @Nullable
         Pod version;
 
-        int hashOfEnds;
+        int terminationsHash;
 
         /** Drops the held problems that were found without the container's name, its spec or the current annotation. */
         void forgetOutdated(@Nullable Pod next) {
@@ -102,10 +102,7 @@ public final class ProblemTracker {
         }
     }
 
-    /**
-     * @param pods finds a pod by its uid; null if the API does not have it
-     * @param beforeDiagnosis reads the files that only checks need
-     */
+    /** Creates a tracker. {@code pods} finds a pod by uid, and {@code beforeDiagnosis} reads files for checks. */
     public ProblemTracker(Function<String, @Nullable Pod> pods, Consumer<PodState> beforeDiagnosis) {
         this.pods = pods;
         this.beforeDiagnosis = beforeDiagnosis;
@@ -116,14 +113,14 @@ public final class ProblemTracker {
         return dropped;
     }
 
-    /** Call after a sample. Returns the same list until a problem changes. */
+    /** Diagnoses the due pods, and returns all problems: the same list until one changes. Call after a sample. */
     public List<OngoingProblem> update(NodeDiagnosis node, long now) {
         Instant time = node.now();
         List<Subject> subjects = subjects(node.model(), node.ends(), time);
-        Map<String, Integer> endsByName = new HashMap<>();
-        node.ends().forEach(end -> endsByName.merge(end.pod(), hash(end), Integer::sum));
-        double share = Math.min(1, (double) (now - updatedAt) / ROUND_NANOS);
-        int due = Math.max(MIN_PODS_AT_ONCE, (int) Math.ceil(share * subjects.size()));
+        Map<String, Integer> hashesByPodName = new HashMap<>();
+        node.ends().forEach(termination -> hashesByPodName.merge(termination.pod(), hash(termination), Integer::sum));
+        double shareOfRound = Math.min(1, (double) (now - updatedAt) / ROUND_NANOS);
+        int turnsLeft = Math.max(MIN_PODS_AT_ONCE, (int) Math.ceil(shareOfRound * subjects.size()));
         updatedAt = now;
         subjects.sort(Comparator.comparingLong(each -> each.tracked.turn));
         List<OngoingProblem> all = new ArrayList<>();
@@ -133,26 +130,27 @@ public final class ProblemTracker {
             Tracked pod = subject.tracked;
             PodState state = subject.state;
             Pod version = state == null ? pods.apply(subject.uid) : state.fromApi();
-            int ends = endsByName.getOrDefault(subject.name, 0);
-            boolean hasNews = pod.hashOfEnds != ends || !Objects.equals(pod.version, version);
-            if (due-- > 0 || pod.turn == 0 || hasNews) {
+            int terminationsHash = hashesByPodName.getOrDefault(subject.name, 0);
+            boolean hasNews = pod.terminationsHash != terminationsHash || !Objects.equals(pod.version, version);
+            if (turnsLeft-- > 0 || pod.turn == 0 || hasNews) {
                 pod.forgetOutdated(version);
                 pod.turn = ++turns;
                 pod.version = version;
-                pod.hashOfEnds = ends;
+                pod.terminationsHash = terminationsHash;
                 hasChanged |= refresh(subject, node, now);
             }
             next.put(subject.uid, pod);
             all.addAll(pod.problems);
         }
-        // Only now, so that an update that fails halfway loses no pod's harms.
+        // Replaced last, so that an update that fails halfway loses no pod's harms.
         tracked = next;
         boolean hasLostPods = all.size() != problems.size() + leftOut.size();
         return hasChanged || hasLostPods ? bounded(all) : problems;
     }
 
-    /** Returns true if the pod's problems have changed. A check that throws keeps its last verdict, so that its alerts stay open. */
+    /** Diagnoses one pod, and returns true if its problems have changed. */
     private boolean refresh(Subject subject, NodeDiagnosis node, long now) {
+        // A check that throws keeps its last result, so that its alerts stay open.
         Tracked pod = subject.tracked;
         List<OngoingProblem> before = pod.problems;
         try {
@@ -193,11 +191,12 @@ public final class ProblemTracker {
         return tracked.values().stream().flatMap(pod -> pod.harms.stream()).toList();
     }
 
-    /** Takes the pod's names from its terminations if the API has not named it yet, as after a restart. Otherwise its alerts would count as cured. */
+    /** Returns the pod's harms. If the API has not named the pod yet, as after a restart, its terminations do. */
     private List<Harm> findHarms(Subject subject, List<Problem> problems, NodeDiagnosis node, Instant time) {
+        // Without the names, the pod's alerts would count as cured.
         Optional<Termination> named = subject.namespace.isEmpty()
                 ? node.ends().stream()
-                        .filter(end -> end.podUid().equals(subject.uid))
+                        .filter(termination -> termination.podUid().equals(subject.uid))
                         .findFirst()
                 : Optional.empty();
         PodHarms harms = new PodHarms(
@@ -210,27 +209,27 @@ public final class ProblemTracker {
         return node.harms(harms, problems);
     }
 
-    /** Changes with each update of the record that matters for a problem or an alert. */
+    /** Returns a hash of those parts of a termination that matter for a problem or an alert. */
     private static int hash(Termination end) {
         return Objects.hash(end.id(), end.kill(), end.container(), end.accepted(), end.isOver(), end.isLimitRaised());
     }
 
-    /** The exported pods, and those without a cgroup that have ended lately. Each name occurs once. */
-    private List<Subject> subjects(NodeModel model, List<Termination> ends, Instant time) {
-        Map<String, Termination> lastEnds = new LinkedHashMap<>();
-        ends.forEach(end -> lastEnds.putIfAbsent(end.podUid(), end));
+    /** Returns the exported pods, and those without a cgroup that have terminated lately. Each name occurs once. */
+    private List<Subject> subjects(NodeModel model, List<Termination> terminations, Instant time) {
+        Map<String, Termination> lastTerminations = new LinkedHashMap<>();
+        terminations.forEach(last -> lastTerminations.putIfAbsent(last.podUid(), last));
         Set<List<String>> names = new HashSet<>();
         List<Subject> subjects = new ArrayList<>();
         for (PodState pod : model.shownPods()) {
-            lastEnds.remove(pod.uid());
+            lastTerminations.remove(pod.uid());
             names.add(List.of(pod.namespace(), pod.name()));
             subjects.add(subject(pod.uid(), pod.namespace(), pod.name(), pod.workload(), pod));
         }
-        for (Termination end : lastEnds.values()) {
-            if (!end.pod().isEmpty()
-                    && OpenAlerts.isRecent(end.time(), time)
-                    && names.add(List.of(end.namespace(), end.pod()))) {
-                subjects.add(subject(end.podUid(), end.namespace(), end.pod(), end.workloadOrNone(), null));
+        for (Termination last : lastTerminations.values()) {
+            if (!last.pod().isEmpty()
+                    && OpenAlerts.isRecent(last.time(), time)
+                    && names.add(List.of(last.namespace(), last.pod()))) {
+                subjects.add(subject(last.podUid(), last.namespace(), last.pod(), last.workloadOrNone(), null));
             }
         }
         return subjects;
@@ -245,11 +244,12 @@ public final class ProblemTracker {
      * True while a termination is a problem of a pod without a cgroup. That lasts an hour, because an evicted pod can stay in the API for weeks. It lasts
      * ten minutes for a deleted pod, which a rollout may have cured, and for a failed pod of a Job, which may have succeeded on another node.
      */
-    private boolean isRecent(Termination end, Instant time) {
-        Pod pod = pods.apply(end.podUid());
+    private boolean isRecent(Termination termination, Instant time) {
+        Pod pod = pods.apply(termination.podUid());
         boolean isDeleted = pod == null || pod.lifecycle().isDeleted();
-        boolean mayBeRetried = pod != null && pod.isOfJob() && end.cause() == TerminationCause.ERROR;
-        return end.time().isAfter(time.minus(isDeleted || mayBeRetried ? TerminationProblems.JUST_NOW : END_WITHOUT_CGROUP));
+        boolean mayBeRetried = pod != null && pod.isOfJob() && termination.cause() == TerminationCause.ERROR;
+        Duration shownFor = isDeleted || mayBeRetried ? TerminationProblems.JUST_NOW : SHOWN_WITHOUT_CGROUP;
+        return termination.time().isAfter(time.minus(shownFor));
     }
 
     private List<Problem> diagnose(Subject subject, NodeDiagnosis node, Instant time) {
@@ -257,7 +257,7 @@ public final class ProblemTracker {
         if (state == null) {
             subject.tracked.held.clear();
             boolean isRecent =
-                    node.ends().stream().anyMatch(end -> end.podUid().equals(subject.uid) && isRecent(end, time));
+                    node.ends().stream().anyMatch(each -> each.podUid().equals(subject.uid) && isRecent(each, time));
             return isRecent
                     ? node.withoutValues(subject.uid, subject.namespace, subject.name)
                             .problems()
@@ -267,7 +267,7 @@ public final class ProblemTracker {
         return node.withoutValues(state).problems();
     }
 
-    /** Adds the problems that are still held. Ends are not held, because they do not come and go. */
+    /** Returns the worst of each found or held problem. Terminations are not held, because they do not come and go. */
     private static List<OngoingProblem> ongoing(Subject subject, List<Problem> found, long now) {
         Map<Key, Found> held = subject.tracked.held;
         PodState state = subject.state;
@@ -315,7 +315,7 @@ public final class ProblemTracker {
         return new Key(Objects.requireNonNullElse(problem.container(), ""), problem.id(), Level.of(problem.severity()));
     }
 
-    /** Sorts first, so that every scrape drops the same problems, and the mildest of their pod. */
+    /** Keeps at most {@link #MAX_PROBLEMS}. Sorts first, so that each scrape drops the same: a pod's mildest. */
     private List<OngoingProblem> bounded(List<OngoingProblem> all) {
         all.sort(Comparator.comparing(OngoingProblem::level)
                 .reversed()
