@@ -25,11 +25,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Gives the harms of the pods and of the node to {@link OpenAlerts}. That happens for each scrape and each report. If neither comes, it happens a
- * minute after a termination.
+ * Gives the harms (what may open an alert) of the pods and of the node to {@link OpenAlerts}. That happens for each
+ * scrape and each report. If neither comes, it happens a minute after a termination.
  */
 final class AlertUpdates {
-    private static final long LONGEST_WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long MAX_DELAY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final SamplerView node;
     private final Advisor advisor;
@@ -63,14 +63,14 @@ final class AlertUpdates {
         if (currentAt == 0 || seenGeneration == node.terminations().log().generation()) {
             currentAt = now;
         }
-        return now - currentAt >= LONGEST_WAIT_NANOS;
+        return now - currentAt >= MAX_DELAY_NANOS;
     }
 
     Blames blames() {
         return blames;
     }
 
-    /** Finds who makes pods wait, and passes that on to the advice. Call after the problems were updated. A resource without a waiting pod is skipped. */
+    /** Finds who makes pods wait for CPUs or memory, and tells the advice. Call after the problems were updated. */
     void updateBlames(List<OngoingProblem> ongoing) {
         blames = new Blames(
                 hasAny(ongoing, CpuContention.ID) ? cpu.blame(problems.harms(), alerts.statuses()) : Blames.NONE.cpu(),
@@ -84,7 +84,7 @@ final class AlertUpdates {
         return problems.stream().anyMatch(each -> each.id().equals(id));
     }
 
-    /** Call after the problems were updated, within the same sample. */
+    /** Opens and closes alerts by the current harms. Call after the problems were updated, within the same sample. */
     void update(List<Termination> terminations, List<String> impairments, Instant now) {
         markCurrent();
         List<Harm> harms = new ArrayList<>(problems.harms());
@@ -94,11 +94,12 @@ final class AlertUpdates {
         List<Termination> kills =
                 terminations.stream().filter(Termination::isCountedKill).toList();
         harms.addAll(NodeHarms.of(node.model().node(), kills, impairments));
-        Set<Long> recorded =
+        Set<Long> terminationIds =
                 terminations.stream().map(end -> requireNonNull(end.id())).collect(Collectors.toSet());
-        alerts.update(harms, recorded, now);
+        alerts.update(harms, terminationIds, now);
     }
 
+    /** Records that the alerts know of every termination so far. */
     void markCurrent() {
         seenGeneration = node.terminations().log().generation();
         currentAt = node.nanos().getAsLong();

@@ -47,8 +47,8 @@ public final class Diagnostics implements SamplerListener {
     private final DiagnosisReaders readers;
     private final InvalidAnnotationLog annotations = new InvalidAnnotationLog();
 
-    /** A field, so that a tick allocates no lambda. */
-    private final Runnable read = this::read;
+    /** The readers' part of a tick. It is a field, so that a tick allocates no lambda. */
+    private final Runnable tickReaders = this::tickReaders;
 
     private long tickTime;
     private long clockStepsMillis;
@@ -81,19 +81,19 @@ public final class Diagnostics implements SamplerListener {
         alertUpdates = new AlertUpdates(node, readers.cpuUsers(), advisor, problems, alerts);
     }
 
-    /** Call this, and make all settings, before the sampler's first tick. */
+    /** Creates the diagnosis as the sampler's listener. Call this, and make all settings, before the first tick. */
     public static Diagnostics attachTo(NodeSampler sampler) {
         Diagnostics diagnostics = new Diagnostics(sampler);
         sampler.settings().useListener(diagnostics);
         return diagnostics;
     }
 
-    /** @param isCacheUseKnown false if the kernel's list of active pages does not show which files are in use */
+    /** Sets margins and minimums. The use of cache is unknown if the kernel's active list does not show it. */
     public void adviseWith(AdviceSettings advice, boolean isCacheUseKnown) {
         advisor.configure(advice, isCacheUseKnown);
     }
 
-    /** @param current what keeps the agent from doing its work now. It is asked in each scrape, under the sampler's lock */
+    /** Sets the source of what keeps the agent from its work now. Each scrape asks it, under the sampler's lock. */
     public void alertOnImpairments(Supplier<List<String>> current) {
         impairments = current;
     }
@@ -126,17 +126,17 @@ public final class Diagnostics implements SamplerListener {
     @Override
     public void afterTick(long now) {
         tickTime = now;
-        failures.guard(read); // alerts must follow the clock also if a reader fails
-        long steps = node.terminations().clockStepsMillis();
-        if (steps != clockStepsMillis) {
-            alerts.moveBy(Duration.ofMillis(steps - clockStepsMillis));
+        failures.guard(tickReaders); // alerts must follow the clock also if a reader fails
+        long stepsMillis = node.terminations().clockStepsMillis();
+        if (stepsMillis != clockStepsMillis) {
+            alerts.moveBy(Duration.ofMillis(stepsMillis - clockStepsMillis));
             problems.invalidateAll();
-            clockStepsMillis = steps;
+            clockStepsMillis = stepsMillis;
         }
         advisor.tick(node.nanos().getAsLong());
     }
 
-    private void read() {
+    private void tickReaders() {
         readers.tick(tickTime);
     }
 
@@ -159,12 +159,12 @@ public final class Diagnostics implements SamplerListener {
         failures.guard(() -> advisor.removed(cgroup, now));
     }
 
-    /** Call within {@link NodeSampler#sample}. */
+    /** Returns a new diagnosis of the current sample. Call within {@link NodeSampler#sample}. */
     public NodeDiagnosis diagnosis() {
         return new NodeDiagnosis(inputs, alertUpdates.blames(), terminations(), alerts::statuses, sampler.now());
     }
 
-    /** The newest first. */
+    /** Returns all recorded terminations with their times on the current clock, the newest first. */
     List<Termination> terminations() {
         return node.terminations().log().all().stream()
                 .map(Termination::onCurrentClock)

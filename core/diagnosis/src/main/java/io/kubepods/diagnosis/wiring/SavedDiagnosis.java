@@ -20,7 +20,7 @@ public final class SavedDiagnosis {
         sampler = diagnostics.sampler();
     }
 
-    /** Call before the first tick, and after the terminations were restored. */
+    /** Restores the alerts and {@link #alertsSince}. Call before the first tick, after restoring the terminations. */
     public void restoreAlerts(List<SavedAlert> saved, @Nullable Instant since) {
         guarded(() -> diagnostics.alerts.restore(saved, since, sampler.now()));
     }
@@ -32,29 +32,31 @@ public final class SavedDiagnosis {
         }
     }
 
-    /** After a failure, returns the alerts of the last call, so that the OOM counts are still saved. */
+    /** Returns the alerts to save; after a failure those of the last call, so that OOM counts are still saved. */
     public List<SavedAlert> takeAlerts() {
         guarded(() -> alerts = diagnostics.alerts.save());
         return alerts;
     }
 
-    /** Call before the first tick. */
+    /** Restores the containers' histories of memory, which show leaks. Call before the first tick. */
     public void restoreFloors(FloorHistories.State state) {
         guarded(() -> diagnostics.readers().floors().restore(state));
     }
 
-    /** After a failure, returns the histories of the last call. */
+    /** Returns the containers' histories of memory to save; after a failure those of the last call. */
     public FloorHistories.State takeFloors() {
         guarded(() -> floors = diagnostics.readers().floors().save());
         return floors;
     }
 
+    /** Returns the time from which terminations can open an alert; null before the first update. */
     public @Nullable Instant alertsSince() {
         synchronized (sampler) {
             return diagnostics.alerts.since();
         }
     }
 
+    /** Returns true if an alert has opened or closed, or was first scraped, since {@link #takeAlerts}. */
     public boolean isUnsaved() {
         synchronized (sampler) {
             return diagnostics.alerts.isUnsaved();
