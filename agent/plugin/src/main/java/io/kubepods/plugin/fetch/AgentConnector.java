@@ -24,10 +24,10 @@ import javax.net.ssl.SSLEngine;
  * certificate for an agent, and is subject to NetworkPolicies.
  */
 final class AgentConnector {
-    /** The shortest life that the API server allows. */
+    /** The lifetime of a token, which is the shortest that the API server allows. */
     private static final long TOKEN_SECONDS = 600;
 
-    /** @param renewal by {@link System#nanoTime} */
+    /** A cached Authorization header, and the {@link System#nanoTime} at which to renew it. */
     private record Token(String header, long renewal) {}
 
     private final ApiClient api;
@@ -42,15 +42,15 @@ final class AgentConnector {
         this.timeout = timeout;
     }
 
-    /** Returns a response with the status 200 or 404. */
+    /** Sends a GET, and again with a token if the agent asks for one. Throws unless the status is 200 or 404. */
     Reply get(AgentPod agent, String path) throws IOException, InterruptedException {
         if (!agent.isRunning()) {
             throw new IOException("the agent is not running");
         }
-        String authorization = tokens.containsKey(account(agent)) ? token(agent) : login.authorization();
+        String authorization = tokens.containsKey(account(agent)) ? bearer(agent) : login.authorization();
         Reply reply = send(agent, path, authorization);
         if (authorization.isEmpty() && reply.asksFor("Bearer")) {
-            reply = send(agent, path, token(agent));
+            reply = send(agent, path, bearer(agent));
         }
         if (reply.status() != 200 && reply.status() != 404) {
             throw new IOException(login.refusal(reply));
@@ -78,7 +78,8 @@ final class AgentConnector {
         return List.of(agent.namespace(), agent.reader());
     }
 
-    private synchronized String token(AgentPod agent) throws IOException, InterruptedException {
+    /** Returns the Authorization header for this agent. Renews the token after half of its lifetime. */
+    private synchronized String bearer(AgentPod agent) throws IOException, InterruptedException {
         Token token = tokens.get(account(agent));
         if (token == null || System.nanoTime() - token.renewal > 0) {
             token = new Token(

@@ -18,9 +18,10 @@ import tools.jackson.databind.JsonNode;
 public final class AgentFinder {
     private static final String USUAL_NAME = "kubepods-exporter";
     private static final int USUAL_PORT = 10_990;
-    /** The chart's nameOverride changes the label with the name, but not this one. */
+    /** The label of all agents. The chart's nameOverride changes the label with the name, but not this one. */
     private static final String SELECTOR = "kubepods-exporter/agent=true";
 
+    /** An agent's pod, and how to reach it. */
     public record AgentPod(
             String namespace,
             String name,
@@ -49,7 +50,7 @@ public final class AgentFinder {
     @Option(names = "--no-agents", description = "Ask only Kubernetes. Missing agents are then no error.")
     private boolean isOff;
 
-    /** Those that are set. */
+    /** Returns the flags that the user has set, so that printed commands can repeat them. */
     public List<String> flags() {
         return isOff
                 ? List.of("--no-agents")
@@ -63,9 +64,9 @@ public final class AgentFinder {
     }
 
     /**
-     * Returns the agents by their node.
+     * Returns the agents by their node. Throws if it finds no agent at all.
      *
-     * @param node the only one that matters, or ""
+     * @param node the only node that matters, or "" for all. If it has no agent, all agents are returned
      */
     Map<String, AgentPod> find(ObjectSource cluster, String node) throws IOException, InterruptedException {
         Map<String, AgentPod> found;
@@ -75,7 +76,7 @@ public final class AgentFinder {
             if (!namespace.isEmpty()) {
                 throw e;
             }
-            found = inUsualNamespace(cluster, e);
+            found = listInUsualNamespace(cluster, e);
         }
         if (found.isEmpty() && node.isEmpty()) {
             throw new IOException("Found no agent" + (selector.isEmpty() ? "" : " with the labels " + selector)
@@ -86,6 +87,7 @@ public final class AgentFinder {
         return found.isEmpty() ? find(cluster, "") : found;
     }
 
+    /** Prefetches the list that {@link #find} will read. */
     void announce(ObjectSource cluster, String node) {
         cluster.announce("pods", namespace, labels(), fields(node));
     }
@@ -98,7 +100,7 @@ public final class AgentFinder {
         return node.isEmpty() ? "" : "spec.nodeName=" + node;
     }
 
-    private Map<String, AgentPod> inUsualNamespace(ObjectSource cluster, Cluster.ForbiddenException refusal)
+    private Map<String, AgentPod> listInUsualNamespace(ObjectSource cluster, Cluster.ForbiddenException refusal)
             throws IOException, InterruptedException {
         try {
             return list(cluster, USUAL_NAME, "");
@@ -110,6 +112,7 @@ public final class AgentFinder {
         }
     }
 
+    /** Lists the healthiest agent of each node. An empty {@code where} searches all namespaces. */
     private Map<String, AgentPod> list(ObjectSource cluster, String where, String node)
             throws IOException, InterruptedException {
         Map<String, AgentPod> byNode = new TreeMap<>();
@@ -117,15 +120,15 @@ public final class AgentFinder {
                 BinaryOperator.maxBy(Comparator.comparing(AgentPod::isRunning).thenComparing(AgentPod::isReady));
         cluster.list("pods", where, labels(), fields(node), pod -> {
             JsonNode spec = pod.path("spec");
-            if (!text(spec, "nodeName").isEmpty() && (!where.isEmpty() || seesNode(spec))) {
+            if (!text(spec, "nodeName").isEmpty() && (!where.isEmpty() || mountsCgroups(spec))) {
                 byNode.merge(text(spec, "nodeName"), agent(pod), healthier);
             }
         });
         return byNode;
     }
 
-    /** Any tenant can give a pod the agents' labels, but not access to the node. */
-    private static boolean seesNode(JsonNode spec) {
+    /** True if the pod mounts the node's cgroups. Any tenant can copy the agents' labels, but not this access. */
+    private static boolean mountsCgroups(JsonNode spec) {
         return objects(spec, "volumes")
                 .anyMatch(volume -> text(volume.path("hostPath"), "path").matches("(/sys(/fs(/cgroup)?)?/?)|/"));
     }

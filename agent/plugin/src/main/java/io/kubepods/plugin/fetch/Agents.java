@@ -27,25 +27,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the agents of many nodes, a limited number at a time. In a large cluster, the largest cost is the TLS handshake for each agent. */
 public final class Agents {
-    private static final int AT_ONCE = 32;
+    private static final int PARALLELISM = 32;
 
     static final String NO_AGENT = "no agent runs there";
 
-    /** Is called on the asking thread after each answer, and each second. */
+    /** Shows how many nodes are done. Is called on the asking thread after each answer, and each second. */
     public interface Progress {
         void show(int done, int all);
     }
 
-    /** Runs on several threads at once. */
+    /** Sends a command's requests to the agent of one node. Runs on several threads at once. */
     public interface Question {
         void ask(String node, Connection agent) throws IOException, InterruptedException;
     }
 
+    /** Sends a request to any agent. */
     public interface Transport {
         /** Returns a response with the status 200 or 404. */
         Reply get(AgentPod agent, String path) throws IOException, InterruptedException;
     }
 
+    /** Sends requests to one agent. */
     public interface Connection {
         /** Returns a response with the status 200 or 404. */
         Reply get(String path) throws IOException, InterruptedException;
@@ -54,6 +56,7 @@ public final class Agents {
             return AgentAnswer.read(get(path), type);
         }
 
+        /** Like {@link #report}, but returns empty if the agent does not have the report. */
         default <T extends Record> Optional<T> find(String path, Class<T> type)
                 throws IOException, InterruptedException {
             return AgentAnswer.find(get(path), type);
@@ -76,6 +79,7 @@ public final class Agents {
         this.transport = transport;
     }
 
+    /** Returns a copy that also reports its progress to {@code first}. */
     Agents withProgress(Progress first) {
         return new Agents(cluster, finder, transport, (done, all) -> {
             first.show(done, all);
@@ -83,7 +87,7 @@ public final class Agents {
         });
     }
 
-    /** If no agent is found, the result has an {@link Coverage#error}. The same holds for {@link #ask}. */
+    /** Asks the agents of all nodes. If no agent is found, the result has a {@link Coverage#error}. */
     public Coverage askAll(Question question) throws InterruptedException {
         try {
             return finder.isOff() ? Coverage.withoutAgents(Set.of(), null) : askEachNode(question);
@@ -117,15 +121,16 @@ public final class Agents {
         return nodes.size() == 1 ? nodes.iterator().next() : "";
     }
 
+    /** Returns a copy that looks for the agents' pods in this source. */
     public Agents foundThrough(ObjectSource other) {
         return new Agents(other, finder, transport, progress);
     }
 
+    /** Asks the agents of these nodes. If no agent is found, the result has a {@link Coverage#error}. */
     public Coverage ask(Set<String> nodes, Question question) throws InterruptedException {
         if (finder.isOff()) {
-            return Coverage.withoutAgents(nodes, null);
+            return Coverage.withoutAgents(nodes, /* error= */ null);
         }
-
         try {
             return ask(nodes, nodes.isEmpty() ? Map.of() : finder.find(cluster, onlyNode(nodes)), question);
         } catch (IOException e) {
@@ -136,14 +141,14 @@ public final class Agents {
     private Coverage ask(Set<String> nodes, Map<String, AgentPod> agents, Question question)
             throws InterruptedException {
         Map<String, String> unanswered = new ConcurrentSkipListMap<>();
-        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, new DefaultThreadFactory("ask", true));
-        CompletionService<String> done = new ExecutorCompletionService<>(nodes.size() == 1 ? Runnable::run : threads);
+        ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM, new DefaultThreadFactory("ask", true));
+        CompletionService<String> tasks = new ExecutorCompletionService<>(nodes.size() == 1 ? Runnable::run : threads);
         List<String> ordered = new ArrayList<>(nodes);
         ordered.sort(Comparator.comparing(
                 node -> agents.containsKey(node) && agents.get(node).isReady())); // likely timeouts first
         try {
             for (String node : ordered) {
-                var _ = done.submit(() -> {
+                var _ = tasks.submit(() -> {
                     try {
                         Connection agent = connection(agents.get(node));
                         question.ask(node, path -> {
@@ -157,7 +162,7 @@ public final class Agents {
                     return node;
                 });
             }
-            await(done, nodes.size());
+            await(tasks, nodes.size());
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
         } finally {

@@ -27,7 +27,7 @@ public final class Cluster implements ObjectSource, AutoCloseable {
     public static final class ForbiddenException extends IOException {
         private static final long serialVersionUID = 1;
 
-        /** @param namespace "" for all */
+        /** Names the missing permission. An empty namespace means the whole cluster. */
         ForbiddenException(String permission, String namespace) {
             super("You need the permission to " + permission
                     + (namespace.isEmpty() ? " in the whole cluster" : " in the namespace " + namespace)
@@ -39,7 +39,7 @@ public final class Cluster implements ObjectSource, AutoCloseable {
     private final Duration timeout;
     private final Timer deadlines = new Timer("deadlines", true);
 
-    /** @param timeout for the start of each response */
+    /** Creates a client that waits for at most {@code timeout} for the start of each response. */
     public Cluster(ApiServer server, Duration timeout) throws IOException {
         this.timeout = timeout;
         api = new ApiClient(server, System::nanoTime);
@@ -63,19 +63,19 @@ public final class Cluster implements ObjectSource, AutoCloseable {
                 + (namespace.isEmpty() ? "" : "/namespaces/" + encode(namespace)) + "/" + plural + "?limit=500"
                 + parameter("labelSelector", labels) + parameter("fieldSelector", fields);
         // Without the API server's cache, a selector would make etcd send all pods of the cluster.
-        String first = labels.isEmpty() && fields.isEmpty() ? "" : "&resourceVersion=0";
-        String next = "";
+        String fromCache = labels.isEmpty() && fields.isEmpty() ? "" : "&resourceVersion=0";
+        String pageToken = "";
         do {
-            try (InputStream body =
-                    get(path + (next.isEmpty() ? first : parameter("continue", next)), resource.equals(CONFIG_MAPS))) {
-                next = ListReader.readPage(body, items);
+            String page = pageToken.isEmpty() ? fromCache : parameter("continue", pageToken);
+            try (InputStream body = get(path + page, /* isOnlyMetadata= */ resource.equals(CONFIG_MAPS))) {
+                pageToken = ListReader.readPage(body, items);
             } catch (ApiException e) {
                 throw e.status() == 403
                         ? new ForbiddenException("list " + plural, namespace)
                         : new IOException(
                                 "Cannot list " + plural + " at " + api.url() + ": " + e.getMessage() + ".", e);
             }
-        } while (!next.isEmpty());
+        } while (!pageToken.isEmpty());
     }
 
     /**
@@ -93,21 +93,21 @@ public final class Cluster implements ObjectSource, AutoCloseable {
     }
 
     public InputStream get(String path) throws ApiException, InterruptedException {
-        return get(path, false);
+        return get(path, /* isOnlyMetadata= */ false);
     }
 
     private InputStream get(String path, boolean isOnlyMetadata) throws ApiException, InterruptedException {
-        Duration forBody = timeout.compareTo(TIMEOUT) > 0 ? timeout : TIMEOUT;
-        return api.get(new ApiRequest(path, "", timeout, forBody, forBody, isOnlyMetadata));
+        Duration bodyTimeout = timeout.compareTo(TIMEOUT) > 0 ? timeout : TIMEOUT;
+        return api.get(new ApiRequest(path, "", timeout, bodyTimeout, bodyTimeout, isOnlyMetadata));
     }
 
-    /** @param patience for the start of each response, and again for its body */
-    public LogSource logs(Duration patience) {
+    /** Returns a reader of logs. The timeout holds for the start of each response, and again for its body. */
+    public LogSource logs(Duration logTimeout) {
         return request -> {
             String path = "/api/v1/namespaces/" + encode(request.namespace()) + "/pods/" + encode(request.pod())
                     + "/log?timestamps=true" + parameter("container", request.container()) + "&previous="
                     + request.isPrevious() + "&tailLines=" + request.lines() + "&limitBytes=" + LogSource.MAX_BYTES;
-            try (InputStream body = api.get(new ApiRequest(path, "", patience, patience))) {
+            try (InputStream body = api.get(new ApiRequest(path, "", logTimeout, logTimeout))) {
                 return body.readNBytes(LogSource.MAX_BYTES);
             }
         };

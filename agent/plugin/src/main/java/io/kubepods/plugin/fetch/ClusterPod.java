@@ -43,13 +43,15 @@ public record ClusterPod(
         implements PodName {
     private static final Pattern VPA_UPDATE = Pattern.compile("Pod resources updated by ([\\w.-]{1,253}):");
 
+    /** Parses a pod. The status is a reason from its status, PodScheduled or a waiting container; or else its phase. */
     static Optional<ClusterPod> of(JsonNode json) {
         JsonNode owner = find(json.path("metadata"), "ownerReferences", "controller", "true");
         JsonNode status = json.path("status");
         Stream<JsonNode> waiting = Stream.concat(
                         objects(status, "initContainerStatuses"), objects(status, "containerStatuses"))
                 .map(each -> each.at("/state/waiting"));
-        JsonNode problem = Stream.concat(Stream.of(status, find(status, "conditions", "type", "PodScheduled")), waiting)
+        JsonNode scheduled = find(status, "conditions", "type", "PodScheduled");
+        JsonNode withReason = Stream.concat(Stream.of(status, scheduled), waiting)
                 .filter(each -> !text(each, "reason").isEmpty())
                 .findFirst()
                 .orElse(status);
@@ -63,8 +65,8 @@ public record ClusterPod(
                         pod.workload(),
                         new Workload(text(owner, "kind"), text(owner, "name")),
                         pod.info().spec(),
-                        problem.path("reason").asString(text(status, "phase")),
-                        (text(problem, "message") + lastEnds(pod)).strip(),
+                        withReason.path("reason").asString(text(status, "phase")),
+                        (text(withReason, "message") + describeFailedExits(pod)).strip(),
                         verticalAutoscaler(json)));
     }
 
@@ -73,7 +75,7 @@ public record ClusterPod(
         return update.lookingAt() ? update.group(1) : "";
     }
 
-    private static String lastEnds(Pod pod) {
+    private static String describeFailedExits(Pod pod) {
         return pod.containers().values().stream()
                 .flatMap(each -> Stream.ofNullable(each.exit())
                         .filter(exit -> exit.code() != 0)

@@ -24,29 +24,29 @@ public record Collector(ObjectSource cluster, Agents agents, InstantSource clock
         public static final Extras NONE = new Extras(null, "", null);
     }
 
-    /** For {@code explain}. */
+    /** Fetches what {@code explain} needs for one pod, workload or Service. */
     public Snapshot collect(Target target, Extras extras) throws IOException, InterruptedException {
         return new TargetCollector(this, target, extras).collect();
     }
 
-    /** For {@code top}. */
+    /** Fetches the rows for {@code top}, which shows the first {@code limit} in this order. */
     public Snapshot collect(Selection selection, ContainerOrder order, int limit)
             throws IOException, InterruptedException {
         return collect(selection, order, limit, _ -> {});
     }
 
-    /** @param preview can get what has arrived so far, while agents have yet to answer */
+    /** Fetches the rows for {@code top}. While agents have yet to answer, {@code preview} can get the rows so far. */
     public Snapshot collect(Selection selection, ContainerOrder order, int limit, Consumer<Supplier<Snapshot>> preview)
             throws IOException, InterruptedException {
         return new RowCollector(this, selection, order, limit).collect(preview);
     }
 
-    /** For {@code incidents}. */
+    /** Fetches the terminations and OOM kills since this time, for {@code incidents}. */
     public Snapshot collect(Selection selection, Instant since) throws IOException, InterruptedException {
         return new IncidentCollector(this, selection, since).collect();
     }
 
-    /** For {@code explain} without a name, and for a node. */
+    /** Fetches what {@code explain} needs for a namespace, a node or the cluster. Reads no logs for null. */
     public Snapshot overview(Selection selection, @Nullable LogSource logs) throws IOException, InterruptedException {
         return new OverviewCollector(this, selection).collect(logs);
     }

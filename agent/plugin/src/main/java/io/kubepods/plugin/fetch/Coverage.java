@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Says how complete an answer is.
  *
  * @param nodes the number of nodes that matter
- * @param unanswered the reason for each of them that gave no answer, or an incomplete one
+ * @param unanswered the reason for each node that gave no answer, or an incomplete one
  * @param notes what else may be missing
  * @param noAgent null unless a part of the answer is from Kubernetes alone
  */
@@ -22,8 +22,10 @@ public record Coverage(
         List<String> notes,
         @Nullable NoAgent noAgent) {
     /**
+     * Says where Kubernetes is the only source.
+     *
      * @param everywhere true if no agent was asked
-     * @param nodes otherwise the Windows and virtual nodes, which cannot run an agent
+     * @param nodes the Windows and virtual nodes, which cannot run an agent; empty if {@code everywhere} is true
      * @param error why no agent was found; null if the user has asked for none
      */
     public record NoAgent(
@@ -31,6 +33,7 @@ public record Coverage(
             List<String> nodes,
             @Nullable String error) {}
 
+    /** Returns the coverage if no agent was asked. With an error, all these nodes count as unanswered. */
     static Coverage withoutAgents(Set<String> nodes, @Nullable String error) {
         return new Coverage(nodes.size(), Map.of(), List.of(), new NoAgent(true, List.of(), error))
                 .withIncomplete(error == null ? Set.of() : nodes, "no agent was found");
@@ -44,7 +47,7 @@ public record Coverage(
         return noAgent != null && noAgent.everywhere;
     }
 
-    /** False for a node whose agent has merely failed to answer. */
+    /** True if no agent was asked at all, or the node cannot run one. False if its agent has failed to answer. */
     public boolean lacksAgent(String node) {
         return noAgent != null && (noAgent.everywhere || noAgent.nodes.contains(node));
     }
@@ -61,7 +64,7 @@ public record Coverage(
                 noAgent);
     }
 
-    /** @param pods those for which a check has failed because of a bug */
+    /** Adds a note about the pods for which a check has failed because of a bug, if there are any. */
     public Coverage withFailedChecks(Set<String> pods) {
         return pods.isEmpty()
                 ? this
@@ -76,7 +79,7 @@ public record Coverage(
         return new Coverage(nodes, all, notes, noAgent);
     }
 
-    /** The part of {@link #unanswered} from which an answer was expected. */
+    /** Returns the entries of {@link #unanswered} whose node should have had an agent. */
     public Map<String, String> failedAgents() {
         Map<String, String> failed = new TreeMap<>(unanswered);
         failed.keySet().removeIf(this::lacksAgent);

@@ -27,10 +27,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Fetches claims and the parts of an {@link Inventory}, each only if the state of a pod calls for it. */
 final class InventoryCollector {
-    /** Each takes requests of its own. */
+    /** The most namespaces whose claims or ConfigMaps are fetched. Each takes requests of its own. */
     private static final int MAX_NAMESPACES = 10;
 
-    private static final int MAX_NODES = 3;
+    private static final int MAX_HOST_PORT_NODES = 3;
 
     final Map<String, Map<String, Described>> claims = new HashMap<>();
     private final Map<Part, List<JsonNode>> parts = new EnumMap<>(Part.class);
@@ -44,14 +44,16 @@ final class InventoryCollector {
         return new Inventory(parts);
     }
 
+    /** Fetches what may explain why pods have no node: claims, volumes, nodes, and the holders of host ports. */
     void addForScheduling(List<ApiPod> pods) throws InterruptedException {
         List<ApiPod> waiting = pods.stream().filter(pod -> pod.node().isEmpty()).toList();
-        for (Map.Entry<String, Set<String>> names : byNamespace(waiting, ApiPod::claims)) {
+        for (Map.Entry<String, Set<String>> names : namesByNamespace(waiting, ApiPod::claims)) {
             addClaims(names.getKey(), names.getValue());
         }
-        if (claims.values().stream()
+        boolean hasPendingClaim = claims.values().stream()
                 .flatMap(each -> each.values().stream())
-                .anyMatch(claim -> text(claim.json().path("status"), "phase").equals("Pending"))) {
+                .anyMatch(claim -> text(claim.json().path("status"), "phase").equals("Pending"));
+        if (hasPendingClaim) {
             add(Part.VOLUMES, new Listing("volumes", "persistentvolumes", ""), "", _ -> true);
             add(
                     Part.STORAGE_CLASSES,
@@ -62,14 +64,14 @@ final class InventoryCollector {
         if (waiting.stream().anyMatch(pod -> !pod.refusal().isEmpty())) {
             add(Part.NODES, new Listing("nodes", "nodes", ""), "", _ -> true);
         }
-        List<String> withTakenPort = waiting.stream()
+        List<String> nodesWithTakenPort = waiting.stream()
                 .filter(pod -> Refusal.HOST_PORT.isIn(pod.refusal()))
                 .flatMap(pod -> new NodeMatcher(pod, result()).usable().stream().limit(1))
                 .map(Api::name)
                 .distinct()
-                .limit(MAX_NODES)
+                .limit(MAX_HOST_PORT_NODES)
                 .toList();
-        for (String node : withTakenPort) {
+        for (String node : nodesWithTakenPort) {
             add(
                     Part.PORT_HOLDERS,
                     new Listing("who holds the host port", "pods", ""),
@@ -78,11 +80,12 @@ final class InventoryCollector {
         }
     }
 
+    /** Fetches the metadata of the ConfigMaps that these pods use, if the pods have started. */
     void addConfigMaps(List<ApiPod> pods) throws InterruptedException {
         List<ApiPod> started = pods.stream()
                 .filter(pod -> pod.restarts() > 0 || text(pod.status(), "phase").matches("Running|Failed"))
                 .toList();
-        for (Map.Entry<String, Set<String>> names : byNamespace(started, ApiPod::configMaps)) {
+        for (Map.Entry<String, Set<String>> names : namesByNamespace(started, ApiPod::configMaps)) {
             parts.computeIfAbsent(Part.CONFIG_MAPS, _ -> new ArrayList<>())
                     .addAll(lists.byName(
                                     new Listing("edits of ConfigMaps", ObjectSource.CONFIG_MAPS, names.getKey()),
@@ -103,7 +106,7 @@ final class InventoryCollector {
         }
     }
 
-    private static List<Map.Entry<String, Set<String>>> byNamespace(
+    private static List<Map.Entry<String, Set<String>>> namesByNamespace(
             List<ApiPod> pods, Function<ApiPod, List<String>> names) {
         Map<String, Set<String>> all = new TreeMap<>();
         pods.forEach(pod -> names.apply(pod)
@@ -112,6 +115,7 @@ final class InventoryCollector {
         return all.entrySet().stream().limit(MAX_NAMESPACES).toList();
     }
 
+    /** Adds the wanted objects of a list to a part of the inventory. A list that fails adds nothing. */
     private void add(Part part, Listing listing, String fields, Predicate<JsonNode> isWanted)
             throws InterruptedException {
         List<JsonNode> found = new ArrayList<>(parts.getOrDefault(part, List.of()));
@@ -120,13 +124,13 @@ final class InventoryCollector {
                 fields,
                 json -> Stream.of(json)
                         .filter(isWanted)
-                        .map(InventoryCollector::small)
+                        .map(InventoryCollector::withoutLargeFields)
                         .forEach(found::add))) {
             parts.put(part, found);
         }
     }
 
-    private static JsonNode small(JsonNode object) {
+    private static JsonNode withoutLargeFields(JsonNode object) {
         if (object.path("status") instanceof ObjectNode status) {
             status.remove("images");
         }

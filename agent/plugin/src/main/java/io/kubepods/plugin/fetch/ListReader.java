@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads a page of a list. It skips what each manager has written, which is a large part of a pod. */
+/** Parses one page of a list. It skips the details of managedFields, which are a large part of a pod. */
 final class ListReader implements JsonFilter {
     /** Unlike the agent, a short command can afford a table of field names. The parser then works on bytes. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -31,7 +31,7 @@ final class ListReader implements JsonFilter {
 
     private ListReader() {}
 
-    /** Returns the token of the next page, or "". */
+    /** Passes each item of the page to the consumer. Returns the token of the next page, or "" after the last. */
     static String readPage(InputStream body, Consumer<JsonNode> items) throws IOException {
         return text(
                 KubernetesJson.read(
@@ -53,6 +53,7 @@ final class ListReader implements JsonFilter {
         return value(parser, MAX_DEPTH);
     }
 
+    /** Reads the current value. Whatever is more than {@code levels} deep becomes null. */
     private static JsonNode value(JsonParser parser, int levels) {
         if (levels == 0) {
             parser.skipChildren();
@@ -72,7 +73,7 @@ final class ListReader implements JsonFilter {
         };
     }
 
-    /** The first level of fieldsV1 says whether a ConfigMap's data was edited. */
+    /** Reads an object. Of fieldsV1 it keeps only the keys, which say whether a ConfigMap's data was edited. */
     private static JsonNode object(JsonParser parser, int levels) {
         ObjectNode object = NODES.objectNode();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {

@@ -32,23 +32,22 @@ import tools.jackson.databind.node.MissingNode;
  * hidden too. Other termination messages and the output of probes are always shown, with secrets hidden.
  */
 final class LogCollector {
-
-    /** Go prints the stacks of all goroutines after the cause. */
+    /** The number of lines to ask for first. Go prints the stacks of all goroutines after the cause. */
     private static final int MANY_LINES = 2_000;
 
-    /** The runtimes split a line at 16 KiB, so these always fit into a response. */
+    /** The number of lines for a second try. The runtimes split a line at 16 KiB, so these always fit a response. */
     private static final int FEW_LINES = 60;
 
     /** The status has whole seconds, and the runtime reads a line a little after it was written. */
-    private static final Duration INEXACT = Duration.ofSeconds(3);
+    private static final Duration TOLERANCE = Duration.ofSeconds(3);
 
-    private static final Duration NO_REQUEST_AFTER = Duration.ofSeconds(20);
+    private static final Duration TIME_FOR_ALL_LOGS = Duration.ofSeconds(20);
 
     private final LogSource source;
     private final InstantSource clock;
-    private String refusal = "";
+    private String stopReason = ""; // why no more logs are read
 
-    /** @param exit a missing node if it still runs */
+    /** One run of a container. {@code exit} is its terminated state, or a missing node if it still runs. */
     private record Instance(ApiPod pod, JsonNode status, JsonNode exit) {
         String container() {
             return text(status, "name");
@@ -64,6 +63,7 @@ final class LogCollector {
                     exit.path("exitCode"));
         }
 
+        /** True if this run is in the status' state, and false if it is in lastState. */
         boolean isCurrent() {
             return exit.isMissingNode() || status.path("state").has("terminated");
         }
@@ -88,30 +88,29 @@ final class LogCollector {
         this.clock = clock;
     }
 
-    /**
-     * Returns the logs by the path of their pod.
-     *
-     * @param container "" for all
-     */
-    Map<String, List<ContainerLog>> collect(List<ApiPod> pods, String container, int most) throws InterruptedException {
-        announce(pods, container, most);
-        Instant deadline = clock.instant().plus(NO_REQUEST_AFTER);
+    /** Returns the logs by NAMESPACE/POD. An empty container name selects all containers. */
+    Map<String, List<ContainerLog>> collect(List<ApiPod> pods, String container, int maxLogs)
+            throws InterruptedException {
+        announce(pods, container, maxLogs);
+        Instant deadline = clock.instant().plus(TIME_FOR_ALL_LOGS);
         Map<String, List<ContainerLog>> logs = new HashMap<>();
-        for (Instance each : choose(pods, container, most)) {
-            if (refusal.isEmpty() && clock.instant().isAfter(deadline)) {
-                refusal = "other logs took too long";
+        for (Instance each : choose(pods, container, maxLogs)) {
+            if (stopReason.isEmpty() && clock.instant().isAfter(deadline)) {
+                stopReason = "other logs took too long";
             }
             logs.computeIfAbsent(each.pod.ref().path(), _ -> new ArrayList<>())
-                    .add(refusal.isEmpty() ? read(each) : each.log(List.of(), refusal));
+                    .add(stopReason.isEmpty() ? read(each) : each.log(List.of(), stopReason));
         }
         return logs;
     }
 
-    void announce(List<ApiPod> pods, String container, int most) {
-        choose(pods, container, most).forEach(each -> source.announce(each.request(!each.isCurrent(), MANY_LINES)));
+    /** Prefetches the logs that {@link #collect} will read. */
+    void announce(List<ApiPod> pods, String container, int maxLogs) {
+        choose(pods, container, maxLogs).forEach(each -> source.announce(each.request(!each.isCurrent(), MANY_LINES)));
     }
 
-    private static List<Instance> choose(List<ApiPod> pods, String container, int most) {
+    /** Chooses the newest runs, shared fairly among namespaces and among replicas with different keys. */
+    private static List<Instance> choose(List<ApiPod> pods, String container, int maxLogs) {
         List<Instance> chosen = pods.stream()
                 .flatMap(pod -> pod.statuses().stream().flatMap(status -> instances(pod, status)))
                 .filter(each -> container.isEmpty() || container.equals(each.container()))
@@ -119,10 +118,11 @@ final class LogCollector {
                 .collect(Collectors.toCollection(ArrayList::new));
         FairShare.<Instance>byNamespace(each -> each.pod.parsed().namespace())
                 .thenBy(Instance::key)
-                .trim(chosen, most);
+                .trim(chosen, maxLogs);
         return chosen;
     }
 
+    /** Returns the container's last terminated run unless it has completed, and its running one if that is unready. */
     private static Stream<Instance> instances(ApiPod pod, JsonNode status) {
         JsonNode exit = ApiPod.lastExit(status);
         boolean isReady = status.path("ready").asBoolean(false);
@@ -139,7 +139,10 @@ final class LogCollector {
         return found.stream();
     }
 
-    /** A request cannot name an instance, and a crash loop may have moved on since its pod was listed. The times of the lines show that. */
+    /**
+     * Reads the log of one run. A request can only say "current" or "previous", and a crash loop may have moved on
+     * since its pod was listed. So if the lines have the wrong times, it tries the other log.
+     */
     private ContainerLog read(Instance instance) throws InterruptedException {
         boolean isCurrent = instance.isCurrent();
         try {
@@ -150,31 +153,30 @@ final class LogCollector {
             return instance.log(lines.orElse(List.of()), lines.isPresent() ? "" : "the kubelet has removed it");
         } catch (IOException e) {
             if (e instanceof ApiException refused && refused.status() == 403) {
-                refusal = "you may not get pods/log";
-                return instance.log(List.of(), refusal);
+                stopReason = "you may not get pods/log";
+                return instance.log(List.of(), stopReason);
             }
             return instance.log(List.of(), ErrorMessages.of(e));
         }
     }
 
-    /** Is empty if the response is not the log of this instance. */
+    /** Returns the last lines of the current or previous log; empty if that is not the log of this run. */
     private Optional<List<LogLine>> tail(Instance instance, boolean isPrevious)
             throws IOException, InterruptedException {
-
         for (int count : List.of(MANY_LINES, FEW_LINES)) {
             byte[] response = source.tail(instance.request(isPrevious, count));
             if (response.length < LogSource.MAX_BYTES) {
                 return Optional.of(LogLine.parse(new String(response, UTF_8)))
-                        .filter(lines -> lines.isEmpty() ? response.length == 0 : isOf(instance, lines));
+                        .filter(lines -> lines.isEmpty() ? response.length == 0 : overlapsRun(instance, lines));
             }
         }
         throw new IOException("its lines are too long");
     }
 
-    private static boolean isOf(Instance instance, List<LogLine> lines) {
+    private static boolean overlapsRun(Instance instance, List<LogLine> lines) {
         Instant startedAt = Api.time(instance.exit, "startedAt");
         return startedAt == null
-                || (lines.getFirst().time().isBefore(instance.endedAt().plus(INEXACT))
-                        && lines.getLast().time().isAfter(startedAt.minus(INEXACT)));
+                || (lines.getFirst().time().isBefore(instance.endedAt().plus(TOLERANCE))
+                        && lines.getLast().time().isAfter(startedAt.minus(TOLERANCE)));
     }
 }

@@ -7,12 +7,12 @@ import java.io.IOException;
 public interface LogSource {
     int MAX_BYTES = 1 << 20;
 
-    /** @param isPrevious true for the instance in the status' lastState */
+    /** A request for the last lines of a log. {@code isPrevious} selects the run in the status' lastState. */
     record Request(String namespace, String pod, String container, boolean isPrevious, int lines) {}
 
     /** Returns the last lines, each after its time. If they have more than {@link #MAX_BYTES}, it is their end that is missing. */
     byte[] tail(Request request) throws IOException, InterruptedException;
 
-    /** Like {@link ObjectSource#announce}. */
+    /** Says that this log will probably be needed, so that the source can prefetch it. */
     default void announce(Request request) {}
 }

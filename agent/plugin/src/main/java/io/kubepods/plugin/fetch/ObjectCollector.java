@@ -58,10 +58,8 @@ final class ObjectCollector {
     private final List<Snapshot.NamedWorkload> workloads = new ArrayList<>();
     private final List<Controller> owners = new ArrayList<>();
     private final Map<String, Described> nodes = new HashMap<>();
-
     private final Map<String, List<ContainerLog>> logs = new HashMap<>();
-    private final Map<Workload, List<Controller>> loaded = new HashMap<>();
-
+    private final Map<Workload, List<Controller>> controllerCache = new HashMap<>();
     private @Nullable Rollout rollout;
 
     ObjectCollector(ObjectSource cluster) {
@@ -122,7 +120,10 @@ final class ObjectCollector {
                 .forEach((name, json) -> nodes.put(name, new Described(json, Events.UNREADABLE)));
     }
 
-    /** Adds the nodes without an answer. If one is not ready, that replaces the error of the connection. */
+    /**
+     * Fetches the nodes that gave no answer, and returns the coverage with what they show. "Not ready" replaces the
+     * error of the connection. Nodes that cannot run an agent are marked as virtual.
+     */
     Coverage withNodes(Coverage coverage) throws InterruptedException {
         addNodes(coverage.unanswered().keySet());
         Map<String, String> reasons = new TreeMap<>(coverage.unanswered());
@@ -153,7 +154,7 @@ final class ObjectCollector {
         }
     }
 
-    /** Returns the pods that are not ready or have restarted. Others need none of the objects around them. */
+    /** Returns the pods that are not ready or have restarted. Other pods need none of the objects around them. */
     List<ApiPod> troubled(Instant now) {
         return pods.values().stream()
                 .flatMap(each ->
@@ -163,6 +164,7 @@ final class ObjectCollector {
                 .toList();
     }
 
+    /** Prefetches the nodes of the unready pods, and the first pod's ConfigMaps. */
     void announceSurroundings(List<ApiPod> troubled) {
         cluster.announceByName("nodes", "", nodes(troubled, pod -> !pod.isReady()));
         troubled.stream()
@@ -171,7 +173,10 @@ final class ObjectCollector {
                         ObjectSource.CONFIG_MAPS, pod.parsed().namespace(), Set.copyOf(pod.configMaps())));
     }
 
-    /** A node may be down only if its pod is not ready, or its agent gave no answer. */
+    /**
+     * Fetches the nodes, reboots, claims and ConfigMaps that may explain the state of these pods. A node may be down
+     * only if its pod is not ready, or its agent gave no answer.
+     */
     void addSurroundings(List<ApiPod> troubled) throws InterruptedException {
         addNodes(nodes(troubled, pod -> !pod.isReady()));
         addBoots(nodes(
@@ -201,11 +206,11 @@ final class ObjectCollector {
         }
     }
 
-    /** A request to a node that is down would only time out. */
-    void addLogs(LogCollector collector, List<ApiPod> selected, String container, int most)
+    /** Fetches the logs of these pods. Skips nodes that are down, because a request would only time out. */
+    void addLogs(LogCollector collector, List<ApiPod> selected, String container, int maxLogs)
             throws InterruptedException {
         logs.putAll(collector.collect(
-                selected.stream().filter(pod -> !isDown(pod.node())).toList(), container, most));
+                selected.stream().filter(pod -> !isDown(pod.node())).toList(), container, maxLogs));
     }
 
     void addRollout(RolloutCollector collector, String namespace, Workload name, Events events)
@@ -217,7 +222,7 @@ final class ObjectCollector {
         }
     }
 
-    /** Returns the Events about pods. {@link #addEvents} keeps them. */
+    /** Lists the Events about the wanted pods, but does not store them. {@code fields} is "" or starts with a comma. */
     Events podEvents(String namespace, String fields, Predicate<String> isWanted) throws InterruptedException {
         return events(namespace, "involvedObject.kind=Pod" + fields, event -> isWanted.test(event.name()));
     }
@@ -228,6 +233,7 @@ final class ObjectCollector {
         }
     }
 
+    /** Stores these Events by pod. Each of the named pods gets an entry, even without Events. */
     void addEvents(String namespace, Set<String> names, Events events) {
         Map<String, List<Event>> byPod = events.all().stream().collect(Collectors.groupingBy(Event::name));
         for (String name : names) {
@@ -263,14 +269,14 @@ final class ObjectCollector {
         owners.addAll(controllers(namespace, names));
     }
 
-    /** Returns those that exist and are of a known kind. Use it for one namespace only. */
+    /** Returns the named workloads that exist and are of a known kind. Its cache allows only one namespace. */
     List<Controller> controllers(String namespace, Collection<Workload> names) throws InterruptedException {
         List<Controller> found = new ArrayList<>();
         for (Workload name : new LinkedHashSet<>(names)) {
-            if (!loaded.containsKey(name) && RESOURCES.containsKey(name.kind())) {
-                loaded.put(name, controllers(namespace, name.kind(), "metadata.name=" + name.name()));
+            if (!controllerCache.containsKey(name) && RESOURCES.containsKey(name.kind())) {
+                controllerCache.put(name, controllers(namespace, name.kind(), "metadata.name=" + name.name()));
             }
-            found.addAll(loaded.getOrDefault(name, List.of()));
+            found.addAll(controllerCache.getOrDefault(name, List.of()));
         }
         return found;
     }
@@ -289,7 +295,7 @@ final class ObjectCollector {
         lists.list(listing, fields, json -> items.accept(new Controller(kind, Api.withShortManagedFields(json))));
     }
 
-    /** Returns the workloads that the target names. It may have no pods. */
+    /** Returns the workloads that the target names, also if they have no pods. */
     List<Controller> named(Target target) throws InterruptedException {
         Stream<Workload> candidates = pods.isEmpty()
                 ? RESOURCES.keySet().stream().map(kind -> new Workload(kind, target.name()))
@@ -308,7 +314,7 @@ final class ObjectCollector {
         }
     }
 
-    /** Announces what {@link #addWorkloads} needs. */
+    /** Prefetches the Events and autoscalers that {@link #addWorkloads} needs. */
     void announceDependents(String namespace, Workload workload) {
         cluster.announce("events", namespace, "", eventsAbout(workload));
         if (List.of("Deployment", "StatefulSet").contains(workload.kind())) {
@@ -334,12 +340,11 @@ final class ObjectCollector {
         }
     }
 
-    /** Adds the ReplicaSets to the dependents of the named Deployments. */
+    /** Adds their ReplicaSets to the dependents of the wanted Deployments in the snapshot. */
     void addReplicaSets(Predicate<Controller> isWanted) throws InterruptedException {
         for (int i = 0; i < workloads.size(); i++) {
             Snapshot.NamedWorkload named = workloads.get(i);
             if (named.controller().kind().equals("Deployment") && isWanted.test(named.controller())) {
-
                 List<Controller> all = new ArrayList<>(named.dependents());
                 all.addAll(replicaSets(named.controller()));
                 workloads.set(i, new Snapshot.NamedWorkload(named.controller(), named.events(), all));
@@ -367,6 +372,7 @@ final class ObjectCollector {
                         .isMissingNode());
     }
 
+    /** Returns the Jobs of a CronJob, or the autoscalers of a Deployment or StatefulSet. */
     private List<Controller> dependents(String namespace, Controller workload) throws InterruptedException {
         return switch (workload.kind()) {
             case "CronJob" ->

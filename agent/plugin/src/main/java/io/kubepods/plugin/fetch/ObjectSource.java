@@ -18,12 +18,15 @@ import tools.jackson.databind.JsonNode;
 /** Lists the objects of a cluster. {@link Cluster} asks its API server. */
 @FunctionalInterface
 public interface ObjectSource {
-    /** Only their metadata is requested. */
+    /** The resource of ConfigMaps, of which only the metadata is requested. */
     String CONFIG_MAPS = "configmaps";
 
+    /** The most objects that are fetched one by one. For more, all are listed. */
     int FEW = 8;
 
     /**
+     * Passes each matching object to {@code items}.
+     *
      * @param resource as in {@code pods} or {@code apps/v1/deployments}
      * @param namespace "" for all
      * @param labels a selector, or ""; the same for {@code fields}
@@ -34,17 +37,17 @@ public interface ObjectSource {
     /**
      * Says that this list will probably be needed, so that a {@link ParallelSource} can fetch it meanwhile.
      *
-     * @param isNeeded the next read of the list may lack other objects. It runs on another thread
+     * @param isNeeded selects the objects that the next read of the list must have. It runs on another thread
      */
     default void announce(
             String resource, String namespace, String labels, String fields, Predicate<JsonNode> isNeeded) {}
 
     default void announce(String resource, String namespace, String labels, String fields) {}
 
-    /** Announces {@link #mayHave}. */
+    /** Prefetches the answer of {@link #mayHave}. */
     default void announceCustom(String resource) {}
 
-    /** Announces a request for each of a few objects. Many take one list of all. Returns the selectors of these requests. */
+    /** Prefetches each object, and returns their field selectors. For many, only returns "", which selects all. */
     default List<String> announceByName(String resource, String namespace, Set<String> names) {
         if (names.size() > FEW) {
             return List.of("");
@@ -67,14 +70,14 @@ public interface ObjectSource {
         return pods;
     }
 
-    /** @param canRunAgent false for Windows, Fargate and virtual-kubelet, which the chart leaves out */
+    /** A node's size. No agent can run on Windows, Fargate and virtual-kubelet, which the chart leaves out. */
     record Node(Quantities allocatable, boolean canRunAgent) {
         static Node of(JsonNode node) {
             JsonNode labels = node.at("/metadata/labels");
-            boolean isOther = text(labels, "kubernetes.io/os").equals("windows")
+            boolean isUnsupported = text(labels, "kubernetes.io/os").equals("windows")
                     || text(labels, "eks.amazonaws.com/compute-type").equals("fargate")
                     || text(labels, "type").equals("virtual-kubelet");
-            return new Node(QuantityReader.quantities(node.at("/status/allocatable")), !isOther);
+            return new Node(QuantityReader.quantities(node.at("/status/allocatable")), !isUnsupported);
         }
     }
 
@@ -82,7 +85,7 @@ public interface ObjectSource {
         return nodes(Set.of());
     }
 
-    /** Returns at least these; all if there is no name. */
+    /** Returns at least the named nodes, by name; all nodes if the set is empty. */
     default Map<String, Node> nodes(Set<String> names) throws IOException, InterruptedException {
         Map<String, Node> nodes = new TreeMap<>();
         for (String fields : names.isEmpty() ? List.of("") : announceByName("nodes", "", names)) {

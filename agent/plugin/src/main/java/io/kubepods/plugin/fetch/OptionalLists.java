@@ -17,11 +17,10 @@ import tools.jackson.databind.JsonNode;
 
 /** Lists objects that an answer can do without, and remembers what has failed. */
 final class OptionalLists {
-
     final ObjectSource cluster;
     private final Map<Listing, String> failures = new LinkedHashMap<>();
 
-    /** @param what its name for the user */
+    /** A resource in a namespace. {@code what} is its name under "Not checked". */
     record Listing(String what, String resource, String namespace) {}
 
     interface Requests {
@@ -32,6 +31,7 @@ final class OptionalLists {
         this.cluster = cluster;
     }
 
+    /** Returns the name of each failed list, with the reason in parentheses. */
     List<String> notChecked() {
         return failures.entrySet().stream()
                 .map(each -> each.getKey().what + " (" + each.getValue().replaceFirst("\\.$", "") + ")")
@@ -60,11 +60,12 @@ final class OptionalLists {
         return found;
     }
 
-    /** Returns false if the list could not be read. */
+    /** Passes the objects to {@code items}. Returns false if the list could not be read. */
     boolean list(Listing listing, String fields, Consumer<JsonNode> items) throws InterruptedException {
         return attempt(listing, () -> cluster.list(listing.resource, listing.namespace, "", fields, items));
     }
 
+    /** Sends the requests, unless this listing has failed before. Returns false if it has failed, now or before. */
     boolean attempt(Listing listing, Requests requests) throws InterruptedException {
         String resource = listing.resource;
         try {

@@ -2,6 +2,7 @@ package io.kubepods.plugin.fetch;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
+import io.kubepods.plugin.check.service.Service;
 import io.kubepods.plugin.fetch.Snapshot.OnNode;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Events;
@@ -19,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches all that is in trouble in a namespace, on a node or in the cluster. It drops healthy pods while it lists. */
+/** Fetches all that has a problem in a namespace, on a node or in the cluster. Drops healthy pods while it lists. */
 final class OverviewCollector {
     private static final int MAX_LOGS = 24;
 
@@ -28,7 +29,7 @@ final class OverviewCollector {
     private final ObjectCollector objects;
     private final PodTriage triage = new PodTriage();
     private final Set<String> nodes = new TreeSet<>();
-    private final Set<String> troubledPods = ConcurrentHashMap.newKeySet();
+    private final Set<String> suspectPods = ConcurrentHashMap.newKeySet();
     private final Queue<OnNode<ContainerReport>> rows = new ConcurrentLinkedQueue<>();
     private final Queue<OnNode<TerminationReport.Entry>> terminations = new ConcurrentLinkedQueue<>();
     private final Queue<OnNode<AlertReport>> alerts = new ConcurrentLinkedQueue<>();
@@ -40,7 +41,7 @@ final class OverviewCollector {
         objects = new ObjectCollector(sources.cluster());
     }
 
-    /** @param logs null to read none */
+    /** Fetches the pods, then the reports of their agents, and then what may explain problems. Null reads no logs. */
     Snapshot collect(@Nullable LogSource logs) throws IOException, InterruptedException {
         Instant now = sources.clock().instant();
         sources.cluster()
@@ -56,8 +57,8 @@ final class OverviewCollector {
             objects.addNodes(nodes);
         }
         Coverage coverage = objects.withNodes(sources.agents().ask(nodes, this::ask));
-        if (!troubledPods.isEmpty()) {
-            objects.addEventsByPath(selection.namespace(), troubledPods, _ -> false);
+        if (!suspectPods.isEmpty()) {
+            objects.addEventsByPath(selection.namespace(), suspectPods, _ -> false);
         }
         List<ApiPod> troubled = objects.troubled(now);
         objects.addSurroundings(troubled);
@@ -66,7 +67,8 @@ final class OverviewCollector {
             objects.addLogs(new LogCollector(logs, sources.clock()), troubled, "", MAX_LOGS);
         }
         if (!isOneNode()) { // a Service has pods on other nodes too
-            objects.services.select(objects.services.list(selection.namespace()), sources.agents(), false);
+            List<Service> services = objects.services.list(selection.namespace());
+            objects.services.select(services, sources.agents(), /* provesAll= */ false);
             objects.addNamedServices(selection.namespace().isEmpty() ? List.of() : troubled);
         }
         return new Snapshot(
@@ -84,6 +86,7 @@ final class OverviewCollector {
         return !selection.node().isEmpty();
     }
 
+    /** Records the pod for Services. Unless it has succeeded, notes its node, and keeps it if it may have a problem. */
     private void add(ApiPod pod) {
         objects.services.add(pod);
         if (text(pod.status(), "phase").equals("Succeeded")) {
@@ -94,10 +97,11 @@ final class OverviewCollector {
         }
         if (triage.mayHaveProblem(pod.json(), pod.now())) {
             Snapshot.ListedPod.of(pod.json()).ifPresent(objects::add);
-            troubledPods.add(pod.ref().path());
+            suspectPods.add(pod.ref().path());
         }
     }
 
+    /** Adds an agent's alerts, and the rows and terminations of pods with a problem. For one node, adds all rows. */
     private void ask(String node, Agents.Connection agent) throws IOException, InterruptedException {
         NodeReport report = agent.report("/api/v1/node", NodeReport.class);
         nodeMemory = isOneNode() ? report.memory() : null;
@@ -106,14 +110,14 @@ final class OverviewCollector {
                 .forEach(alert -> alerts.add(new OnNode<>(node, alert)));
         List<ContainerReport> selected =
                 report.containers().stream().filter(selection.filter(List.of())).toList();
-        selected.stream().filter(row -> row.trouble() > 0).forEach(row -> troubledPods.add(row.podPath()));
+        selected.stream().filter(row -> row.trouble() > 0).forEach(row -> suspectPods.add(row.podPath()));
         selected.stream()
-                .filter(row -> isOneNode() || troubledPods.contains(row.podPath()))
+                .filter(row -> isOneNode() || suspectPods.contains(row.podPath()))
                 .forEach(row -> rows.add(new OnNode<>(node, row)));
-        if (selected.stream().anyMatch(row -> troubledPods.contains(row.podPath()))) {
+        if (selected.stream().anyMatch(row -> suspectPods.contains(row.podPath()))) {
             agent.find("/api/v1/terminations", TerminationReport.class).stream()
                     .flatMap(all -> all.terminations().stream())
-                    .filter(end -> troubledPods.contains(end.podPath()))
+                    .filter(end -> suspectPods.contains(end.podPath()))
                     .forEach(end -> terminations.add(new OnNode<>(node, end)));
         }
     }

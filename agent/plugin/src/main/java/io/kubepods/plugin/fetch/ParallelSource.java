@@ -32,12 +32,12 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
     private final ObjectSource cluster;
     private final ExecutorService threads = Executors.newFixedThreadPool(MAX_PARALLEL_REQUESTS, ParallelSource::daemon);
     private final Map<Query, Future<List<JsonNode>>> lists = new HashMap<>();
-    private final Map<Query, Future<List<JsonNode>>> filtered = new HashMap<>();
+    private final Map<Query, Future<List<JsonNode>>> filtered = new HashMap<>(); // each serves only one read
     private final Map<String, Future<Boolean>> installed = new HashMap<>();
 
     private @Nullable Runnable whileWaiting;
 
-    /** @param whileWaiting runs once on the caller's thread, before it first waits for a response */
+    /** Wraps a source. {@code whileWaiting} runs once on the caller's thread, before it first waits for a response. */
     public ParallelSource(ObjectSource cluster, Runnable whileWaiting) {
         this.cluster = cluster;
         this.whileWaiting = whileWaiting;
@@ -83,7 +83,7 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
         return announced == null ? cluster.mayHave(resource) : await(announced);
     }
 
-    /** A list that was not announced may be huge, so it is streamed. */
+    /** Serves the list from what was prefetched, if possible. Any other list may be huge, so it is streamed. */
     @Override
     public void list(String resource, String namespace, String labels, String fields, Consumer<JsonNode> items)
             throws IOException, InterruptedException {
@@ -115,6 +115,7 @@ public final class ParallelSource implements ObjectSource, AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns a source of logs that prefetches the announced ones. */
     public LogSource logs(LogSource source) {
         Map<LogSource.Request, Future<byte[]>> tails = new HashMap<>();
         return new LogSource() {

@@ -18,11 +18,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Decides which pods a list keeps. Most pods just run, and differ in nothing that a check without an agent looks at. */
+/**
+ * Decides which pods of a list are worth keeping, because they may have a problem. For pods that just run, the checks
+ * without an agent depend only on the resources. So a harmless result is cached by resources.
+ */
 final class PodTriage {
     private static final Set<String> USUAL_CONDITIONS =
             Set.of("PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled");
-    private static final int MAX_SPECS = 1_000;
+    private static final int MAX_CACHED_SPECS = 1_000;
 
     private final Set<List<JsonNode>> harmlessResources = new HashSet<>();
 
@@ -37,7 +40,7 @@ final class PodTriage {
                 || diagnosis.hasFailure()
                 || !diagnosis.problems().isEmpty()
                 || diagnosis.notes().stream().anyMatch(note -> note.time() != null);
-        if (!isKept && resources != null && harmlessResources.size() < MAX_SPECS) {
+        if (!isKept && resources != null && harmlessResources.size() < MAX_CACHED_SPECS) {
             harmlessResources.add(resources);
         }
         return isKept;
@@ -49,6 +52,7 @@ final class PodTriage {
                 .toList();
     }
 
+    /** True if the pod runs, is ready, has never restarted, and has nothing unusual, such as a resize or deletion. */
     private static boolean justRuns(JsonNode pod) {
         JsonNode metadata = pod.path("metadata");
         JsonNode status = pod.path("status");

@@ -26,10 +26,10 @@ import tools.jackson.databind.JsonNode;
 
 /** Fetches the revisions and the pods of a workload. */
 public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
-    /** The default progress deadline of a Deployment. */
-    private static final Duration YOUNG = Duration.ofMinutes(10);
+    /** The age until which a pod is young: the default progress deadline of a Deployment. */
+    private static final Duration YOUNG_AGE = Duration.ofMinutes(10);
 
-    /** For {@code explain --wait}, which asks again and again. So it lists Events only if the gate needs them. */
+    /** Fetches a rollout for {@code explain --wait}. That polls, so Events are listed only if they are needed. */
     public Snapshot collect(Target target) throws IOException, InterruptedException {
         ObjectCollector objects = new ObjectCollector(cluster);
         Controller workload = objects.named(target).stream()
@@ -55,7 +55,7 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
         return Snapshot.of(rollout, neighbours(rollout), clock.instant());
     }
 
-    /** Returns the young pods of other workloads, while a pod of this one crashes. */
+    /** Returns the young pods of other workloads in the namespace, but only if a pod of this rollout crashes. */
     private List<ApiPod> neighbours(Rollout rollout) throws IOException, InterruptedException {
         List<ApiPod> found = new ArrayList<>();
         if (rollout.pods().stream().anyMatch(pod -> pod.restarts() > 0 && !pod.isReady())) {
@@ -66,12 +66,13 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
                     "",
                     "",
                     json -> ApiPod.of(json, Events.UNREADABLE, clock.instant())
-                            .filter(pod -> !own.contains(pod.ref()) && !pod.isOlder(pod.created(), YOUNG))
+                            .filter(pod -> !own.contains(pod.ref()) && !pod.isOlder(pod.created(), YOUNG_AGE))
                             .ifPresent(found::add));
         }
         return found;
     }
 
+    /** Fetches the revisions and pods of a workload whose Events are already known. */
     Rollout collect(Controller workload, Events events) throws IOException, InterruptedException {
         announce(workload);
         return rollout(workload, revisions(workload), pods(workload), events);
@@ -100,6 +101,7 @@ public record RolloutCollector(ObjectSource cluster, InstantSource clock) {
                         .toList());
     }
 
+    /** Returns the resource in which this kind of workload keeps its revisions. */
     static String revisionsOf(Controller workload) {
         return workload.kind().equals("Deployment") ? "replicasets" : "controllerrevisions";
     }

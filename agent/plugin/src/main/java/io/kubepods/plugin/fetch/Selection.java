@@ -22,7 +22,7 @@ public record Selection(String namespace, String labels, String node) {
         return namespace.isEmpty() && labels.isEmpty() && node.isEmpty();
     }
 
-    /** Agents do not know labels, so these match only pods that still exist. */
+    /** Returns a test for the namespace or labels. Agents know no labels, so only the given pods match those. */
     Predicate<PodName> filter(List<ClusterPod> selected) {
         Set<String> names = selected.stream().map(ClusterPod::podPath).collect(Collectors.toSet());
         return pod -> labels.isEmpty()
@@ -30,18 +30,19 @@ public record Selection(String namespace, String labels, String node) {
                 : names.contains(pod.podPath());
     }
 
+    /** True if the records that an agent has dropped may be about a selected pod. */
     boolean mayLack(Gap gap, List<ClusterPod> selected) {
         return labels.isEmpty()
                 ? namespace.isEmpty() || gap.mayInclude(namespace)
                 : selected.stream().anyMatch(pod -> gap.mayInclude(pod.namespace(), pod.pod()));
     }
 
-    /** Asks without regard to where pods are now. */
+    /** Asks the selected node, or else all nodes, without regard to where pods are now. */
     Coverage askNodes(Agents agents, Agents.Question question) throws InterruptedException {
         return node.isEmpty() ? agents.askAll(question) : agents.ask(Set.of(node), question);
     }
 
-    /** A mistyped name must not look like "no trouble". */
+    /** Throws if the result is empty and the namespace or node does not exist. A typo must not look healthy. */
     public void checkIfEmpty(List<?> result, ObjectSource cluster) throws IOException, InterruptedException {
         if (result.isEmpty()) {
             cluster.require("namespace", namespace);
@@ -49,7 +50,7 @@ public record Selection(String namespace, String labels, String node) {
         }
     }
 
-    /** Continues a text such as "3 containers". */
+    /** Describes the labels and the namespace, in words that continue a text such as "3 containers". */
     public String words() {
         return (labels.isEmpty() ? "" : " with " + labels)
                 + (namespace.isEmpty() ? "" : " in the namespace " + namespace);

@@ -26,20 +26,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gathers Services, and what they see of the pods. */
+/** Gathers Services and their possible backends, which are the pods as a Service sees them. */
 final class ServiceCollector {
     private static final Pattern OTHER_NAMESPACE = Pattern.compile("\\w\\.([a-z0-9-]+)\\.svc");
     private static final int MAX_NAMESPACES = 4;
 
-    /** Each takes a port forwarding. */
-    private static final int MAX_SOCKETS = 20;
+    /** The most pods whose listening sockets are fetched. Each takes a port forwarding. */
+    private static final int MAX_ASKED_PODS = 20;
 
     final Map<String, ObjectRef> workloadOfPod = new HashMap<>();
     private final OptionalLists lists;
     private final Map<String, List<Service>> services = new TreeMap<>();
     private final Map<String, Set<Backend>> backends = new HashMap<>();
     private final Map<ObjectRef, List<String>> listening = new ConcurrentHashMap<>();
-    private final Map<ObjectRef, Snapshot.OnNode<String>> readyPods = new HashMap<>();
+    private final Map<ObjectRef, Snapshot.OnNode<String>> readyPodOfWorkload = new HashMap<>();
     private final List<Service> judged = new ArrayList<>();
 
     ServiceCollector(OptionalLists lists) {
@@ -58,11 +58,11 @@ final class ServiceCollector {
             add(backend);
         }
         if (backend.state() == Backend.State.READY) {
-            readyPods.putIfAbsent(backend.workload(), new Snapshot.OnNode<>(pod.node(), path));
+            readyPodOfWorkload.putIfAbsent(backend.workload(), new Snapshot.OnNode<>(pod.node(), path));
         }
     }
 
-    /** The Service of a workload without pods has no wrong selector. */
+    /** Adds a workload without pods as a backend, so that the selector of its Service does not look wrong. */
     void add(Controller workload) {
         if (workload.json().path("spec").has("replicas")
                 && workload.json().at("/status/replicas").asInt(0) == 0) {
@@ -75,7 +75,7 @@ final class ServiceCollector {
                 .add(backend);
     }
 
-    /** @param namespace "" for all */
+    /** Returns the Services of a namespace, or of all for "". Each list is fetched only once. */
     List<Service> list(String namespace) throws InterruptedException {
         if (services.putIfAbsent(namespace, new ArrayList<>()) == null) {
             lists.list(
@@ -88,7 +88,8 @@ final class ServiceCollector {
     }
 
     /**
-     * Marks them for the judge, and asks agents for the sockets of their pods. Without an answer, the verdict rests on the specs.
+     * Marks these Services to be judged, and asks agents on which ports their pods listen. Without an answer, the
+     * verdict rests on the specs.
      *
      * @param provesAll false to ask only if a Service names no declared port
      */
@@ -99,8 +100,8 @@ final class ServiceCollector {
                         ? result().behind(service).stream().map(Backend::workload)
                         : new ServiceProblems(service, result()).inDoubt())
                 .distinct()
-                .flatMap(workload -> Stream.ofNullable(readyPods.get(workload)))
-                .limit(MAX_SOCKETS)
+                .flatMap(workload -> Stream.ofNullable(readyPodOfWorkload.get(workload)))
+                .limit(MAX_ASKED_PODS)
                 .collect(Collectors.groupingBy(
                         Snapshot.OnNode::node, Collectors.mapping(Snapshot.OnNode::value, Collectors.toList())));
         agents.ask(byNode.keySet(), (node, agent) -> {
@@ -113,21 +114,25 @@ final class ServiceCollector {
         });
     }
 
-    /** Adds the pods of a namespace only if the text names one of its Services. */
-    void addNamedIn(String calls, ApiPod pod) throws InterruptedException {
-        String own = pod.parsed().namespace();
-        Stream<String> others = OTHER_NAMESPACE.matcher(calls).results().map(found -> found.group(1));
-        for (String namespace : calls.isEmpty()
-                ? List.<String>of()
-                : Stream.concat(Stream.of(own), others).distinct().toList()) {
+    /** Adds the backends of each namespace that has a Service which these lines about failed calls name. */
+    void addNamedIn(String failedCalls, ApiPod pod) throws InterruptedException {
+        if (failedCalls.isEmpty()) {
+            return;
+        }
+        String ownNamespace = pod.parsed().namespace();
+        Stream<String> others = OTHER_NAMESPACE.matcher(failedCalls).results().map(found -> found.group(1));
+        for (String namespace :
+                Stream.concat(Stream.of(ownNamespace), others).distinct().toList()) {
+            boolean mayList = services.containsKey(namespace) || services.size() < MAX_NAMESPACES;
             if (!backends.containsKey(namespace)
-                    && (services.containsKey(namespace) || services.size() < MAX_NAMESPACES)
-                    && list(namespace).stream().anyMatch(each -> each.isNamedIn(calls, own))) {
+                    && mayList
+                    && list(namespace).stream().anyMatch(each -> each.isNamedIn(failedCalls, ownNamespace))) {
                 addBackends(namespace, pod.now());
             }
         }
     }
 
+    /** Lists the pods of a namespace, and its Deployments and StatefulSets without pods, as backends. */
     void addBackends(String namespace, Instant now) throws InterruptedException {
         backends.put(namespace, new LinkedHashSet<>());
         if (!lists.list(

@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents agents) {
     /**
-     * For the gate, which asks no agent.
+     * Returns the snapshot for {@code explain --wait}, which asks no agent.
      *
      * @param neighbours pods of other workloads, for which the new pods may be waiting
      */
@@ -67,12 +67,14 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
                 new FromAgents(List.of(), List.of(), List.of(), Rows.NONE));
     }
 
-    /** Only for the snapshot of a gate. */
+    /** Returns the rollout, or throws if there is none. A snapshot for {@code explain --wait} always has one. */
     public Rollout rollout() {
         return Objects.requireNonNull(api.surroundings.rollout);
     }
 
     /**
+     * What the API server has said.
+     *
      * @param pods those that the user has selected, and those of incidents
      * @param events by the path of a pod, which may be deleted. It has no entry if its Events were not listed
      * @param workloads those that the user has named, and the newest Job of a CronJob. For {@code top}, those that may have a problem
@@ -91,7 +93,7 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
         }
     }
 
-    /** @param dependents the Jobs of a CronJob, or the autoscalers and ReplicaSets of another workload */
+    /** A workload. Its dependents are the Jobs of a CronJob, or the autoscalers and ReplicaSets of another kind. */
     public record NamedWorkload(Controller controller, Events events, List<Controller> dependents) {}
 
     /**
@@ -125,8 +127,10 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
     }
 
     /**
+     * What the agents have said.
+     *
      * @param reports about single pods
-     * @param ooms those that no report and no termination includes
+     * @param ooms the OOM kills that no report and no termination includes
      */
     public record FromAgents(
             List<OnNode<PodReport>> reports,
@@ -139,7 +143,7 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
      *
      * @param omitted the number of other rows, of which {@code omittedInTrouble} have a problem
      * @param nodeMemory null unless one node was selected
-     * @param alerts the open ones; only for an overview
+     * @param alerts the open alerts; only for an overview
      */
     public record Rows(
             List<OnNode<ContainerReport>> kept,
@@ -150,9 +154,10 @@ public record Snapshot(Instant time, Coverage coverage, FromApi api, FromAgents 
         public static final Rows NONE = new Rows(List.of(), 0, 0, null, List.of());
     }
 
+    /** A value, and the node from which it comes. */
     public record OnNode<T>(String node, T value) {}
 
-    /** @param text its object. As a tree, it would take five times as much memory */
+    /** A pod with its whole object as JSON text. As a tree, the object would take five times as much memory. */
     public record ListedPod(ClusterPod pod, String text) {
         public static Optional<ListedPod> of(JsonNode json) {
             return ClusterPod.of(json).map(pod -> of(pod, json));

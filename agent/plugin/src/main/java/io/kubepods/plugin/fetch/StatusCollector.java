@@ -30,7 +30,12 @@ final class StatusCollector {
         this.objects = objects;
     }
 
-    /** @param hasPods true if the selected pods are already listed */
+    /**
+     * Fetches the pods, nodes and Events for nodes without an agent. Returns the coverage, with a note if pods are left
+     * out.
+     *
+     * @param hasPods true if the selected pods are already listed
+     */
     Coverage collect(Coverage coverage, boolean hasPods) throws IOException, InterruptedException {
         if (coverage.noAgent() == null) {
             return coverage;
@@ -60,7 +65,7 @@ final class StatusCollector {
         return coverage;
     }
 
-    /** The containers of healthy pods are only counted, because a cluster's pods can take gigabytes. */
+    /** Returns the number of containers of healthy pods. These pods are not kept, because they can take gigabytes. */
     int omittedContainers() {
         return omittedContainers;
     }
@@ -85,7 +90,7 @@ final class StatusCollector {
         return triage.mayHaveProblem(pod, sources.clock().instant());
     }
 
-    /** An Event does not have the labels of its pod. */
+    /** True if the Event is from a selected node. With labels it is false, because an Event lacks its pod's labels. */
     private boolean isSelected(Event event) {
         return selection.labels().isEmpty()
                 && (selection.node().isEmpty() || selection.node().equals(event.node()));

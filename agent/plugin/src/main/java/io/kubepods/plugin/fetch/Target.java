@@ -18,39 +18,31 @@ import tools.jackson.databind.JsonNode;
  */
 public record Target(String namespace, String kind, String name) {
     private static final Map<String, String> SHORT_NAMES = Map.of(
-            "po",
-            "pod",
-            "deploy",
-            "deployment",
-            "sts",
-            "statefulset",
-            "ds",
-            "daemonset",
-            "rs",
-            "replicaset",
-            "rc",
-            "replicationcontroller",
-            "cj",
-            "cronjob",
-            "job",
-            "job",
-            "ro",
-            "rollout",
-            "dc",
-            "deploymentconfig");
-    /** Generated suffixes have no vowels (apimachinery's util/rand). */
+            "po", "pod",
+            "deploy", "deployment",
+            "sts", "statefulset",
+            "ds", "daemonset",
+            "rs", "replicaset",
+            "rc", "replicationcontroller",
+            "cj", "cronjob",
+            "job", "job",
+            "ro", "rollout",
+            "dc", "deploymentconfig");
+    /** One character of a generated suffix, which has no vowels (apimachinery's util/rand). */
     private static final String RANDOM = "[bcdfghjklmnpqrstvwxz2456789]";
 
+    /** What a controller adds to its name for a pod, such as -0, -x7k2p or -5d8f7b9c4-x7k2p. */
     private static final String SUFFIX = "(-\\d+|(-\\d+|-" + RANDOM + "{5,10})?-" + RANDOM + "{5})";
 
     /** A generated name is cut to 58 characters before its five random ones. */
     static final int KEPT_OF_NAME = 58;
 
-    /** A Deployment adds up to twelve characters before that. */
+    /** The longest name of a Deployment that is never cut. A Deployment adds up to twelve characters before the cut. */
     private static final int LONGEST_WHOLE_NAME = KEPT_OF_NAME - 12;
 
     private static final Pattern NAMES = Pattern.compile("[\\w.-]+(/[\\w.-]+){0,2}");
 
+    /** Parses the user's argument, with a default namespace. Throws IllegalArgumentException if it is no name. */
     public static Target parse(String text, String namespace) {
         if (!NAMES.matcher(text).matches()) {
             throw new IllegalArgumentException(
@@ -66,7 +58,10 @@ public record Target(String namespace, String kind, String name) {
                 : new Target(parts.length == 3 ? parts[0] : namespace, kind, parts[parts.length - 1]);
     }
 
-    /** Returns "" for a namespace. Namespaces have no capital letters and no dots, so CloneSet and cloneset.apps.kruise.io are kinds. */
+    /**
+     * Returns the kind that a word names, in the singular; "" if the word is a namespace. Namespaces have no capital
+     * letters and no dots, so CloneSet and cloneset.apps.kruise.io are kinds.
+     */
     private static String kind(String text) {
         String word = text.toLowerCase(Locale.ROOT).replaceFirst("\\..*", "");
         String singular = SHORT_NAMES.getOrDefault(word, word.replaceFirst("s$", ""));
@@ -74,8 +69,9 @@ public record Target(String namespace, String kind, String name) {
     }
 
     /**
-     * Also knows node/NAME and svc/NAME. These words can be namespaces too. A pod or workload there wins, and so does a namespace with pods if
-     * there is no such node or Service. Node/NAME and Service/NAME are never ambiguous, because a namespace has no capital letters.
+     * Like {@link #parse}, but also knows node/NAME and svc/NAME. These words can be namespaces too. A pod or workload
+     * in such a namespace wins. So does a namespace with pods, if there is no such node or Service. Node/NAME and
+     * Service/NAME are never ambiguous, because a namespace has no capital letters.
      */
     public static Target resolve(String text, String namespace, ObjectSource cluster)
             throws IOException, InterruptedException {
@@ -94,7 +90,9 @@ public record Target(String namespace, String kind, String name) {
         } catch (Cluster.ForbiddenException _) {
             // The user has not meant what they may not list.
         }
-        return pods.isEmpty() || (!found.isEmpty() && pods.stream().noneMatch(plain::includes)) ? other : plain;
+        boolean isNodeOrService =
+                pods.isEmpty() || (!found.isEmpty() && pods.stream().noneMatch(plain::includes));
+        return isNodeOrService ? other : plain;
     }
 
     public static Target service(String namespace, String name) {
@@ -113,7 +111,7 @@ public record Target(String namespace, String kind, String name) {
         return kind.isEmpty() || kind.equals("pod");
     }
 
-    /** The last letter of a kind such as Redis was taken for a plural. */
+    /** True if the target names this workload. Parsing has taken the last s of a kind such as Redis for a plural. */
     public boolean is(Workload workload) {
         return workload.name().equals(name)
                 && (kind.isEmpty()
@@ -125,14 +123,14 @@ public record Target(String namespace, String kind, String name) {
         return (mayBePod() && pod.pod().equals(name)) || is(pod.workload()) || is(pod.controller());
     }
 
-    /** Decides by the name alone, for a pod that no longer exists. */
+    /** True if the name of a pod fits this target, as cart-0 fits sts/cart. For pods that no longer exist. */
     public boolean mayHaveOwned(String pod) {
         if (kind.equals("pod") || isService() || pod.equals(name)) {
             return mayBePod() && pod.equals(name);
         }
         boolean isCut = name.length() > LONGEST_WHOLE_NAME && pod.length() == KEPT_OF_NAME + 5;
-        boolean hasOwnSuffixes = !kind.isEmpty() && !SHORT_NAMES.containsValue(kind);
-        if (isCut || hasOwnSuffixes) {
+        boolean isUnknownKind = !kind.isEmpty() && !SHORT_NAMES.containsValue(kind);
+        if (isCut || isUnknownKind) {
             return pod.regionMatches(0, name + "-", 0, Math.min(KEPT_OF_NAME, name.length() + 1));
         }
         return pod.matches(Pattern.quote(name) + (kind.equals("cronjob") ? "(-\\d{8})?" : "") + SUFFIX);
@@ -143,7 +141,7 @@ public record Target(String namespace, String kind, String name) {
         return pod.replaceFirst(SUFFIX + "$", "");
     }
 
-    /** @param pods those of the namespace */
+    /** Returns the message that nothing matches. It suggests similar names from these pods of the namespace. */
     public String notFound(List<ClusterPod> pods) {
         List<String> names = pods.stream()
                 .flatMap(pod -> Stream.of(pod.workload().name(), pod.pod()))
@@ -154,7 +152,7 @@ public record Target(String namespace, String kind, String name) {
                 + name + (nearest.isEmpty() ? "." : ". Did you mean " + String.join(", ", nearest) + "?");
     }
 
-    /** As in deploy/cart. */
+    /** Returns KIND/NAME with the short name of the kind, as in deploy/cart. */
     public static String shortName(Workload workload) {
         return SHORT_NAMES.entrySet().stream()
                         .filter(each -> each.getValue().equalsIgnoreCase(workload.kind()))

@@ -36,13 +36,13 @@ import java.util.stream.Stream;
 
 /** Fetches what the API server and the agents know about one pod or workload. */
 final class TargetCollector {
-    /** Each takes a request. A CronJob can have many Jobs. */
+    /** The most controllers that are fetched. Each takes a request, and a CronJob can have many Jobs. */
     private static final int MAX_OWNERS = 10;
 
-    /** Of one node. Each takes a port forwarding, and a Job can leave Events about hundreds. */
+    /** The most deleted pods per node. Each takes a port forwarding, and a Job can leave Events about hundreds. */
     private static final int MAX_DELETED = 5;
 
-    private static final int MAX_HINTS = 3;
+    private static final int MAX_SUGGESTED_NAMESPACES = 3;
     private static final int MAX_LOGS = 6;
 
     private static final String REMEMBERED =
@@ -53,11 +53,11 @@ final class TargetCollector {
     private final Collector.Extras extras;
     private final String namespace;
     private final ObjectCollector objects;
-    private final TargetPods found;
+    private final TargetPods targetPods;
     private final Queue<OnNode<PodReport>> reports = new ConcurrentLinkedQueue<>();
     private final Queue<OnNode<IncidentReport.Incident>> ooms = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger skipped = new AtomicInteger();
-    private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger skippedPods = new AtomicInteger();
+    private final Set<String> incompleteNodes = ConcurrentHashMap.newKeySet();
 
     TargetCollector(Collector sources, Target target, Collector.Extras extras) {
         this.extras = extras;
@@ -65,57 +65,45 @@ final class TargetCollector {
         this.target = target;
         namespace = target.namespace();
         objects = new ObjectCollector(sources.cluster());
-        found = new TargetPods(sources, target, objects);
+        targetPods = new TargetPods(sources, target, objects);
     }
 
+    /** Fetches the pods, their Events and workloads, the agents' reports, and then what may explain failures. */
     Snapshot collect() throws IOException, InterruptedException {
         if (target.isService()) {
             addService();
         } else {
-            found.list(extras.since() != null);
+            targetPods.list(/* needsOthers= */ extras.since() != null);
         }
         announceSurroundings();
         List<ClusterPod> pods = objects.pods().stream().map(ListedPod::pod).toList();
-        Events events = found.addEvents();
+        Events events = targetPods.addEvents();
         sources.agents().announce(podsByNode(pods, events).keySet());
-        List<Controller> workloads = found.isOnePod() ? List.of() : workloads();
+        List<Controller> workloads = targetPods.isOnePod() ? List.of() : targetWorkloads();
         boolean hasNoObject = pods.isEmpty() && workloads.isEmpty();
         if (hasNoObject && target.mayBePod()) {
             workloads = jobOf(target.name());
         }
         objects.addWorkloads(namespace, workloads);
         Coverage coverage = objects.withNodes(askAgents(podsByNode(pods, events), hasNoObject))
-                .withIncomplete(incomplete, Routes.DROPPED);
-        if (hasNoObject && workloads.isEmpty() && target.mayBePod() && !(reports.isEmpty() && ooms.isEmpty())) {
-            workloads = namedLike(target.name());
+                .withIncomplete(incompleteNodes, Routes.DROPPED);
+        if (hasNoObject && workloads.isEmpty() && target.mayBePod() && isKnownToAgents()) {
+            workloads = workloadsOfDeletedPod(target.name());
             objects.addWorkloads(namespace, workloads);
         }
-        if (pods.isEmpty()
-                && events.isEmpty()
-                && extras.since() == null
-                && objects.hasFailedJob()
-                && !coverage.lacksAllAgents()) {
+        boolean hasNoTraceOfPods = pods.isEmpty() && events.isEmpty();
+        if (hasNoTraceOfPods && extras.since() == null && objects.hasFailedJob() && !coverage.lacksAllAgents()) {
             coverage = coverage.with(
                     "Its pods and their Events are gone. Add --since 3d to ask all agents how they ended.");
         }
-        if (!ooms.isEmpty()
-                || reports.stream()
-                        .anyMatch(each -> !each.value().terminations().isEmpty())) {
+        if (hasReportedTermination()) {
             objects.addReplicaSets(_ -> true);
         }
         addOwners(pods, workloads);
         addSurroundings(events);
-        if (skipped.get() > 0) {
-            coverage = coverage.with("Older deleted pods with terminations are left out: " + skipped
-                    + ". The command incidents lists them.");
-        }
-        if (!events.isReadable()) {
-            coverage = coverage.with("Deleted pods may be missing without the permission to list events.");
-        }
-        boolean isKnown =
-                target.isService() || !pods.isEmpty() || !workloads.isEmpty() || !reports.isEmpty() || !ooms.isEmpty();
-        Snapshot.FromApi api = objects.result(
-                isKnown ? "" : target.notFound(found.others) + (events.all().isEmpty() ? elsewhere() : REMEMBERED));
+        coverage = withNotesOnDeletedPods(coverage, events);
+        boolean isKnown = target.isService() || !pods.isEmpty() || !workloads.isEmpty() || isKnownToAgents();
+        Snapshot.FromApi api = objects.result(isKnown ? "" : notFoundMessage(events));
         return new Snapshot(
                 sources.clock().instant(),
                 coverage,
@@ -123,6 +111,31 @@ final class TargetCollector {
                 new Snapshot.FromAgents(List.copyOf(reports), List.of(), List.copyOf(ooms), Snapshot.Rows.NONE));
     }
 
+    private boolean isKnownToAgents() {
+        return !reports.isEmpty() || !ooms.isEmpty();
+    }
+
+    private boolean hasReportedTermination() {
+        return !ooms.isEmpty()
+                || reports.stream()
+                        .anyMatch(each -> !each.value().terminations().isEmpty());
+    }
+
+    private Coverage withNotesOnDeletedPods(Coverage coverage, Events events) {
+        if (skippedPods.get() > 0) {
+            coverage = coverage.with("Older deleted pods with terminations are left out: " + skippedPods
+                    + ". The command incidents lists them.");
+        }
+        return events.isReadable()
+                ? coverage
+                : coverage.with("Deleted pods may be missing without the permission to list events.");
+    }
+
+    private String notFoundMessage(Events events) throws InterruptedException {
+        return target.notFound(targetPods.others) + (events.all().isEmpty() ? whereElseToLook() : REMEMBERED);
+    }
+
+    /** Fetches the Service that the target names, and its pods. Throws if there is no such Service. */
     private void addService() throws IOException, InterruptedException {
         List<Service> named = objects.services.list(namespace).stream()
                 .filter(each -> each.ref().name().equals(target.name()))
@@ -143,10 +156,10 @@ final class TargetCollector {
                             json -> ListedPod.of(json).ifPresent(objects::add));
             objects.services.addBackends(namespace, sources.clock().instant());
         }
-        objects.services.select(named, sources.agents(), true);
+        objects.services.select(named, sources.agents(), /* provesAll= */ true);
     }
 
-    private List<Controller> workloads() throws InterruptedException {
+    private List<Controller> targetWorkloads() throws InterruptedException {
         Services services = objects.services.result();
         return target.isService()
                 ? objects.controllers(
@@ -173,8 +186,8 @@ final class TargetCollector {
     }
 
     /**
-     * Finds where pods run and ran. Events last an hour by default. They matter for an existing pod
-     * too, because that of a StatefulSet keeps its name when it moves to another node.
+     * Returns the names of the pods that run or ran on each node. Events last an hour by default. They matter for an
+     * existing pod too, because a pod of a StatefulSet keeps its name when it moves to another node.
      */
     private static Map<String, Set<String>> podsByNode(List<ClusterPod> pods, Events events) {
         Map<String, Set<String>> byNode = new HashMap<>();
@@ -187,23 +200,25 @@ final class TargetCollector {
         return byNode;
     }
 
-    /** Asks all agents if the user wants that, or if nothing else is known about the name. */
+    /** Asks the agents of the pods' nodes. Asks all agents with --since, or if nothing is known about a pod's name. */
     private Coverage askAgents(Map<String, Set<String>> byNode, boolean hasNoObject) throws InterruptedException {
         Instant since = extras.since();
         Agents.Question question = (node, agent) -> {
             Set<String> pods =
                     new LinkedHashSet<>(byNode.getOrDefault(node, since == null ? Set.of(target.name()) : Set.of()));
             if (since != null) {
-                pods.addAll(endedSince(node, agent, since));
+                pods.addAll(podsTerminatedSince(node, agent, since));
             }
             ask(agent, node, pods);
         };
-        return since != null || (byNode.isEmpty() && hasNoObject && target.mayBePod())
+        boolean mayBeDeletedPod = byNode.isEmpty() && hasNoObject && target.mayBePod();
+        return since != null || mayBeDeletedPod
                 ? sources.agents().askAll(question)
                 : sources.agents().ask(byNode.keySet(), question);
     }
 
-    private List<String> endedSince(String node, Agents.Connection agent, Instant since)
+    /** Returns the target's pods with a termination since then. Marks the node if it may have dropped records. */
+    private List<String> podsTerminatedSince(String node, Agents.Connection agent, Instant since)
             throws IOException, InterruptedException {
         Optional<TerminationReport> report = agent.find("/api/v1/terminations", TerminationReport.class);
         if (report.stream()
@@ -211,17 +226,18 @@ final class TargetCollector {
                 .anyMatch(gap -> !gap.until().isBefore(since)
                         && gap.mayInclude(namespace)
                         && (gap.pod() == null || target.mayHaveOwned(gap.pod())))) {
-            incomplete.add(node);
+            incompleteNodes.add(node);
         }
         return report.stream()
                 .flatMap(all -> all.terminations().stream())
                 .filter(end -> namespace.equals(end.namespace()) && !end.time().isBefore(since))
                 .map(end -> String.valueOf(end.pod()))
                 .filter(pod -> target.mayHaveOwned(pod)
-                        && found.others.stream().noneMatch(other -> other.pod().equals(pod)))
+                        && targetPods.others.stream().noneMatch(other -> other.pod().equals(pod)))
                 .toList();
     }
 
+    /** Fetches the agent's report about each pod, and the OOM kills of the pods without a report. */
     private void ask(Agents.Connection agent, String node, Set<String> pods) throws IOException, InterruptedException {
         Set<String> withoutReport =
                 pods.stream().map(pod -> namespace + "/" + pod).collect(Collectors.toCollection(LinkedHashSet::new));
@@ -240,7 +256,7 @@ final class TargetCollector {
         }
     }
 
-    /** Of many deleted pods, keeps only those with the newest terminations. */
+    /** Returns the pods to ask for: all that exist. Of many deleted pods, only those with the newest terminations. */
     private List<String> worthAsking(Agents.Connection agent, Set<String> paths)
             throws IOException, InterruptedException {
         Set<String> deleted = new HashSet<>(paths);
@@ -254,14 +270,14 @@ final class TargetCollector {
                 .filter(deleted::contains)
                 .distinct()
                 .toList();
-        skipped.addAndGet(Math.max(0, ended.size() - MAX_DELETED));
+        skippedPods.addAndGet(Math.max(0, ended.size() - MAX_DELETED));
         return Stream.concat(
                         paths.stream().filter(path -> !deleted.contains(path)),
                         ended.stream().limit(MAX_DELETED))
                 .toList();
     }
 
-    /** A CronJob counts too, because its Jobs may be gone. */
+    /** Fetches the controllers of the pods. A named CronJob counts too, because its Jobs may be deleted. */
     private void addOwners(List<ClusterPod> pods, List<Controller> named) throws InterruptedException {
         objects.addOwners(
                 namespace,
@@ -279,6 +295,7 @@ final class TargetCollector {
                         .toList());
     }
 
+    /** Fetches what may explain unready or restarted pods, such as nodes, the rollout, logs and Services. */
     private void addSurroundings(Events events) throws InterruptedException {
         List<ApiPod> troubled = objects.troubled(sources.clock().instant());
         objects.addSurroundings(troubled);
@@ -295,11 +312,11 @@ final class TargetCollector {
         objects.addNamedServices(troubled);
     }
 
-    private String elsewhere() throws InterruptedException {
+    private String whereElseToLook() throws InterruptedException {
         List<String> namespaces = otherNamespaces();
         if (!namespaces.isEmpty()) {
             return namespaces.stream()
-                    .limit(MAX_HINTS)
+                    .limit(MAX_SUGGESTED_NAMESPACES)
                     .collect(Collectors.joining(" or -n ", " Try again with -n ", "."));
         }
         return " Check -n." + (extras.since() == null ? " For a deleted workload, add --since 3d." : "") + REMEMBERED;
@@ -332,7 +349,7 @@ final class TargetCollector {
     }
 
     /** Finds the workload of a deleted pod by its name. The workload may have been fixed since. */
-    private List<Controller> namedLike(String pod) throws InterruptedException {
+    private List<Controller> workloadsOfDeletedPod(String pod) throws InterruptedException {
         String name = Target.withoutSuffix(pod);
         return objects.controllers(
                 namespace,

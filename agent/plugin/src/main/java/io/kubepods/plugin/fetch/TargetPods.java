@@ -17,9 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the pods of a target and their Events, with as few other pods as possible. It announces the requests that follow from them. */
+/** Finds the pods of a target and their Events, and lists as few other pods as it can. Prefetches what comes next. */
 final class TargetPods {
-
     /** The listed pods that are not the target's. */
     final List<ClusterPod> others = new ArrayList<>();
 
@@ -27,8 +26,8 @@ final class TargetPods {
     private final Target target;
     private final ObjectCollector objects;
 
-    /** The workload by whose selector the pods were listed. */
-    private @Nullable Controller selecting;
+    /** The workload by whose selector the pods were listed; null if no selector was used. */
+    private @Nullable Controller selectedBy;
 
     private boolean isOnePod;
 
@@ -42,7 +41,7 @@ final class TargetPods {
         return isOnePod;
     }
 
-    /** @param needsOthers true to list all pods of the namespace for a workload */
+    /** Lists the target's pods. For a workload, {@code needsOthers} lists all pods of the namespace. */
     void list(boolean needsOthers) throws IOException, InterruptedException {
         if (target.mayBePod()) {
             list("", "metadata.name=" + target.name());
@@ -54,7 +53,7 @@ final class TargetPods {
             Stream.of(pod.controller(), pod.workload()).forEach(owner -> objects.announce(target.namespace(), owner));
             return;
         }
-        // These need no selector. They also open the connections that the next requests will use.
+        // These requests need no selector. They also open the connections that the next requests will use.
         Rollout.KINDS.stream()
                 .filter(kind -> kind.equalsIgnoreCase(target.kind()))
                 .map(kind -> new Workload(kind, target.name()))
@@ -68,15 +67,15 @@ final class TargetPods {
         if (!needsOthers
                 && named.size() == 1
                 && Rollout.KINDS.contains(named.getFirst().kind())) {
-            selecting = named.getFirst();
-
-            new RolloutCollector(sources.cluster(), sources.clock()).announce(selecting);
+            selectedBy = named.getFirst();
+            new RolloutCollector(sources.cluster(), sources.clock()).announce(selectedBy);
             announceEvents();
         }
         named.forEach(each -> objects.announceDependents(each.namespace(), new Workload(each.kind(), each.name())));
-        list(selecting == null ? "" : selecting.labelSelector(), "");
+        list(selectedBy == null ? "" : selectedBy.labelSelector(), "");
     }
 
+    /** Prefetches the Events of the pods whose names start with the target's name. */
     private void announceEvents() {
         String prefix = target.name()
                 .substring(0, Math.min(Target.KEPT_OF_NAME, target.name().length()));
@@ -109,27 +108,28 @@ final class TargetPods {
         return isOnePod ? ",involvedObject.name=" + target.name() : "";
     }
 
-    /** Includes those of its deleted pods. */
+    /** Fetches, stores and returns the Events of the target's pods, including its deleted pods. */
     Events addEvents() throws InterruptedException {
-        Set<String> own = objects.pods().stream().map(each -> each.name()).collect(Collectors.toSet());
+        Set<String> ownPods = objects.pods().stream().map(each -> each.name()).collect(Collectors.toSet());
         Events likely = objects.podEvents(
-                target.namespace(), eventFields(), name -> own.contains(name) || target.mayHaveOwned(name));
+                target.namespace(), eventFields(), name -> ownPods.contains(name) || target.mayHaveOwned(name));
         Set<String> names = likely.all().stream().map(Event::name).collect(Collectors.toCollection(LinkedHashSet::new));
         others.forEach(pod -> names.remove(pod.pod()));
-        if (selecting != null) {
-            names.removeAll(existing(names, own, selecting));
+        if (selectedBy != null) {
+            names.removeAll(podsOfOtherWorkloads(names, ownPods, selectedBy));
         }
         Events events = likely.where(event -> names.contains(event.name()));
-        names.addAll(own);
+        names.addAll(ownPods);
         names.add(target.name());
         objects.addEvents(target.namespace(), names, events);
         return events;
     }
 
-    /** A pod that the selector has not found is deleted, or belongs to a workload with a similar name. */
-    private Set<String> existing(Set<String> names, Set<String> own, Controller workload) throws InterruptedException {
+    /** Returns the named pods that exist although the selector has not found them. Their names are only similar. */
+    private Set<String> podsOfOtherWorkloads(Set<String> names, Set<String> ownPods, Controller workload)
+            throws InterruptedException {
         Set<String> unknown = new TreeSet<>(names);
-        unknown.removeAll(own);
+        unknown.removeAll(ownPods);
         if (!unknown.isEmpty() && workload.kind().equals("Deployment")) {
             objects.replicaSets(workload).forEach(set -> unknown.removeIf(name -> name.startsWith(set.name() + "-")));
         }

@@ -21,9 +21,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Fetches the workloads for {@code top}: those that may have a problem, and those that show that a pod's is over. It drops the others while it lists. */
+/**
+ * Fetches the workloads for {@code top} and the overview. It keeps those that may have a problem, and those that show
+ * that a pod's problem is over. It drops the others while it lists.
+ */
 final class WorkloadCollector {
-    /** Each takes a request for its ReplicaSets. */
+    /** The most Deployments that are kept for their terminating pods. Each takes a request for its ReplicaSets. */
     private static final int MAX_WITH_ENDED_PODS = 10;
 
     private final ObjectCollector objects;
@@ -39,18 +42,18 @@ final class WorkloadCollector {
         this.now = now;
     }
 
-    /** Labels and nodes select pods, so they get no workloads. */
+    /** Adds the workloads. A selection by labels or node is about pods, so it gets only completed Jobs as owners. */
     void collect() throws InterruptedException {
         List<Controller> jobs = listJobs();
         if (!selection.labels().isEmpty() || !selection.node().isEmpty()) {
             return;
         }
-        add("Job", jobs.stream().filter(WorkloadCollector::isUnfinished).toList());
+        addWithEvents("Job", jobs.stream().filter(WorkloadCollector::isUnfinished).toList());
         list(
                 AutoscalerProblems.AUTOSCALER,
                 autoscaler -> AutoscalerProblems.of(autoscaler, now)
                         .ifPresent(_ -> addDependent(autoscaler.json().at("/spec/scaleTargetRef"), autoscaler)));
-        Set<ObjectRef> withEndedPods = withEndedPods();
+        Set<ObjectRef> withEndedPods = deploymentsWithTerminatingPods();
         for (String kind : List.of("Deployment", "StatefulSet", "DaemonSet", "CronJob")) {
             List<Controller> kept = new ArrayList<>();
             list(kind, each -> {
@@ -59,12 +62,15 @@ final class WorkloadCollector {
                     kept.add(each);
                 }
             });
-            add(kind, kept);
+            addWithEvents(kind, kept);
         }
         objects.addReplicaSets(deployment -> withEndedPods.contains(deployment.ref()));
     }
 
-    /** Of a CronJob, only the newest Job counts. */
+    /**
+     * Returns the unfinished Jobs without a CronJob, and each CronJob's newest Job. A Job that has completed after
+     * failures is added as an owner, because it shows that those failures are over.
+     */
     private List<Controller> listJobs() throws InterruptedException {
         List<Controller> jobs = new ArrayList<>();
         list("Job", job -> {
@@ -87,7 +93,7 @@ final class WorkloadCollector {
         dependents.computeIfAbsent(workload, _ -> new ArrayList<>()).add(dependent);
     }
 
-    private Set<ObjectRef> withEndedPods() {
+    private Set<ObjectRef> deploymentsWithTerminatingPods() {
         return objects.pods().stream()
                 .map(ListedPod::pod)
                 .filter(pod -> pod.spec().terminating() && pod.workload().kind().equals("Deployment"))
@@ -98,10 +104,10 @@ final class WorkloadCollector {
                 .collect(Collectors.toSet());
     }
 
-    /** False if its controller has nothing left to do. */
+    /** True if the workload's controller may have something left to do. A CronJob is never finished. */
     private static boolean isUnfinished(Controller workload) {
         JsonNode status = workload.json().path("status");
-        int wanted = workload.json().at("/spec/replicas").asInt(1);
+        int wantedPods = workload.json().at("/spec/replicas").asInt(1);
         return switch (workload.kind()) {
             case "Job" -> !CompletedJob.is(workload);
             case "CronJob" -> true;
@@ -110,7 +116,7 @@ final class WorkloadCollector {
                         || !status.path("currentNumberScheduled").equals(status.path("desiredNumberScheduled"));
             default ->
                 Stream.of("replicas", "readyReplicas", "updatedReplicas")
-                        .anyMatch(field -> status.path(field).asInt(0) != wanted);
+                        .anyMatch(field -> status.path(field).asInt(0) != wantedPods);
         };
     }
 
@@ -118,7 +124,7 @@ final class WorkloadCollector {
         objects.listControllers(selection.namespace(), kind, "", items);
     }
 
-    private void add(String kind, List<Controller> workloads) throws InterruptedException {
+    private void addWithEvents(String kind, List<Controller> workloads) throws InterruptedException {
         if (!workloads.isEmpty()) {
             Set<String> uids = workloads.stream().map(Controller::uid).collect(Collectors.toSet());
             Events events = objects.events(
