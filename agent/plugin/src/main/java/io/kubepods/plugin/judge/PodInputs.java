@@ -31,7 +31,7 @@ import tools.jackson.databind.node.MissingNode;
  * The parts of a snapshot that belong to one pod on one node. A pod of a StatefulSet keeps its name when it moves.
  *
  * @param node "" if it has none
- * @param listed null if it was deleted, or not listed
+ * @param listed the pod's object; null if the pod was deleted, or not listed
  */
 public record PodInputs(
         ObjectRef name,
@@ -49,12 +49,12 @@ public record PodInputs(
         }
     }
 
-    /** A missing node unless it is listed. */
+    /** Returns the pod's object; a missing node if {@code listed} is null. */
     public JsonNode json() {
         return listed == null ? MissingNode.getInstance() : listed.json();
     }
 
-    /** Returns where pods run, then where Events say that they ran, and then where only an agent knows them. */
+    /** Splits a snapshot by pod and node. Listed pods come first, then those from Events, then those from agents. */
     static List<PodInputs> all(Snapshot snapshot) {
         Map<Place, ListedPod> listed = new LinkedHashMap<>();
         snapshot.api()
@@ -87,20 +87,23 @@ public record PodInputs(
                     kills.stream().limit(MAX_OOMS).map(ReportedProblems::of).toList(),
                     snapshot.coverage().lacksAgent(place.node));
             Events events = snapshot.api().eventsOf(place.pod.path());
-            // An object or a record has the uid by which Events are chosen.
-            boolean needsNode = !listed.containsKey(place) && agent.records().isEmpty();
+            // Events are chosen by the uid of the pod's object or record. Without those, they are chosen by node.
+            boolean lacksUid = !listed.containsKey(place) && agent.records().isEmpty();
             all.add(new PodInputs(
                     place.pod,
                     place.node,
                     listed.get(place),
-                    needsNode ? events.ofPodsOn(place.node) : events,
+                    lacksUid ? events.ofPodsOn(place.node) : events,
                     agent,
                     kills));
         }
         return all;
     }
 
-    /** Only a kubelet's Events name the node. Without an agent, the scheduler's may be all that is left of a pod. */
+    /**
+     * Returns the nodes that a pod's Events name. Only a kubelet's Events name one. Without agents, the scheduler's
+     * Events may be all that is left of a pod, which then gets the node "".
+     */
     private static List<Place> places(String path, Events events, Set<ObjectRef> existing, Coverage coverage) {
         String[] name = path.split("/", 2);
         ObjectRef pod = ObjectRef.pod(name[0], name[1]);

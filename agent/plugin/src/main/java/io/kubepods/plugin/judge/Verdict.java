@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong with one workload, or with one pod on one node.
+ * What is wrong with one workload or Service, or with one pod on one node.
  *
- * @param inputs what was known about a pod; null for a workload
- * @param terminations one by one, if the snapshot has the agent's records or there is no agent
+ * @param inputs what was known about a pod; null for other subjects
+ * @param terminations each single termination, if the snapshot has the agent's records or there is no agent
  */
 public record Verdict(
         ObjectRef subject, @Nullable PodInputs inputs, Diagnosis diagnosis, List<JudgedTermination> terminations) {
-    /** Only for a pod. */
+    /** Returns what was known about the pod. Throws if the subject is no pod. */
     public PodInputs pod() {
         return Objects.requireNonNull(inputs);
     }
@@ -40,7 +40,7 @@ public record Verdict(
         return Stream.concat(diagnosis.problems().stream(), diagnosis.notes().stream());
     }
 
-    /** A problem may become a note. A step with a bug changes nothing, and is listed as not checked. */
+    /** Changes each problem, which may become a note. If that throws, the step is only listed as not checked. */
     Verdict map(String step, UnaryOperator<Problem> change) {
         try {
             List<Problem> changed = all().map(change).toList();

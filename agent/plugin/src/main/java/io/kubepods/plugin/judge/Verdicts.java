@@ -14,17 +14,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The verdicts on everything in a snapshot.
  *
+ * @param workloads the verdicts on workloads and Services
  * @param rollout null unless the snapshot has a rollout whose newest revision fails
  */
 public record Verdicts(List<Verdict> workloads, List<Verdict> pods, RolloutVerdict.@Nullable Summary rollout) {
-    /** Includes the notes. */
+    /** Returns the problems and notes of each subject. */
     public Map<ObjectRef, List<Problem>> bySubject() {
         return Stream.concat(workloads.stream(), pods.stream())
                 .collect(Collectors.groupingBy(
                         Verdict::subject, Collectors.flatMapping(Verdict::all, Collectors.toList())));
     }
 
-    /** The subjects for which a check has failed because of a bug. */
+    /** Returns NAMESPACE/NAME of the subjects for which a check has failed because of a bug. */
     public Set<String> failed() {
         return Stream.concat(workloads.stream(), pods.stream())
                 .filter(each -> each.diagnosis().hasFailure())

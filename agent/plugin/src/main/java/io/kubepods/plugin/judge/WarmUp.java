@@ -17,10 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A readiness probe sets no deadline for a start. The ready pods of the same workload show how long one takes. */
+/**
+ * Decides whether an unready container is still starting. A readiness probe sets no deadline, so the ready pods of the
+ * workload show how long a start takes. If the slowest took 2 minutes, a new pod gets 3 minutes.
+ */
 final class WarmUp {
-    /** A pod that became ready later than this had probably been ready before. */
-    private static final Duration LONGEST = Duration.ofMinutes(20);
+    /** The longest start that counts. A pod that became ready later had probably been ready before. */
+    private static final Duration LONGEST_START = Duration.ofMinutes(20);
 
     private static final int MAX_REPLICAS = 20;
 
@@ -61,10 +64,11 @@ final class WarmUp {
         return replicas(pod)
                 .filter(ApiPod::isReady)
                 .map(other -> Duration.between(other.runningSince(container), other.readySince()))
-                .filter(start -> start.compareTo(LONGEST) <= 0)
+                .filter(start -> start.compareTo(LONGEST_START) <= 0)
                 .max(Comparator.naturalOrder());
     }
 
+    /** True if the pod has never restarted, and the container has not been ready since it started. */
     private static boolean isFirstStart(ApiPod pod, String container) {
         return pod.restarts() == 0
                 && pod.parsed().lifecycle().unready().stream()
