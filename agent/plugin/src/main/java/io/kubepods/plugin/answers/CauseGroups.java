@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts the symptoms with one cause into one entry, such as all pods on a dead or saturated node, or all workloads that a full quota blocks. */
 final class CauseGroups {
-    private static final Comparator<Symptom> WORST_FIRST = Comparator.comparing(
+    private static final Comparator<Symptom> WITH_LOG_THEN_WORST = Comparator.comparing(
                     (Symptom each) -> each.problem().log().isEmpty())
             .thenComparingInt(each -> -each.problem().severity());
 
@@ -34,11 +34,11 @@ final class CauseGroups {
     private final Services services;
     private final Map<Key, List<Symptom>> groups = new LinkedHashMap<>();
     private final Map<ObjectRef, List<Symptom>> byWorkload;
-    private final List<Symptom> culprits;
+    private final List<Symptom> culprits; // of pods that harm their node
 
     CauseGroups(List<Symptom> symptoms, Services services) {
         this.services = services;
-        List<Symptom> ordered = symptoms.stream().sorted(WORST_FIRST).toList();
+        List<Symptom> ordered = symptoms.stream().sorted(WITH_LOG_THEN_WORST).toList();
         byWorkload = ordered.stream().collect(Collectors.groupingBy(Symptom::workload));
         culprits = ordered.stream()
                 .filter(each -> each.problem().has(Trait.HARMS_NODE))
@@ -50,7 +50,7 @@ final class CauseGroups {
         }
     }
 
-    /** An outage comes first, and then what harms more workloads. */
+    /** Returns one entry per cause. Outages come first, then higher levels, then what harms more workloads. */
     List<Overview.Entry> entries() {
         return groups.entrySet().stream()
                 .map(group -> entry(group.getKey(), group.getValue()))
@@ -85,7 +85,7 @@ final class CauseGroups {
                         .toList());
     }
 
-    /** If workloads name each other, each stays an entry. */
+    /** Follows the causes to the symptom that has none. If they form a cycle, the symptom is its own root. */
     private Symptom root(Symptom symptom) {
         Set<Symptom> seen = new HashSet<>();
         Symptom last = symptom;
@@ -99,6 +99,7 @@ final class CauseGroups {
         return symptom;
     }
 
+    /** Returns a symptom that explains this one: of a needed Service, of a culprit on the node, or with a log. */
     private Optional<Symptom> causeOf(Symptom symptom) {
         Problem problem = symptom.problem();
         if (problem.cause().is(Cause.Kind.SERVICE)) {
@@ -127,6 +128,7 @@ final class CauseGroups {
         return byWorkload.getOrDefault(workload, List.of()).stream();
     }
 
+    /** Returns what the symptoms of one entry share: an object, a node, a scheduling reason or a workload. */
     private static Key key(Symptom root) {
         Problem problem = root.problem();
         Cause cause = problem.cause();

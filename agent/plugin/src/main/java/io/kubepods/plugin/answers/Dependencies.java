@@ -11,15 +11,15 @@ import java.time.Instant;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** Decides for the gate whether a failing pod may only be waiting for something that was deployed with it, such as its database. */
+/** Decides whether a new pod may fail only because something deployed with it, such as its database, is not ready. */
 final class Dependencies {
-    /** What a new workload needs may also be outside its namespace, or come from an operator. */
+    /** The time for a new workload's dependencies, which may be outside its namespace, or come from an operator. */
     private static final Duration INSTALLATION = Duration.ofMinutes(5);
 
-    /** For the endpoints of a Service to reach all nodes. */
+    /** The time for the endpoints of a Service to reach all nodes. */
     private static final Duration ROUTING = Duration.ofSeconds(10);
 
-    private static final Duration TOGETHER = Duration.ofMinutes(3);
+    private static final Duration DEPLOYED_TOGETHER = Duration.ofMinutes(3);
     private static final Duration START_WITHOUT_PROBE = Duration.ofMinutes(2);
 
     private final Rollout rollout;
@@ -35,26 +35,27 @@ final class Dependencies {
                 .toList();
     }
 
+    /** True if the workload has only its first revision, and the pod is less than five minutes old. */
     boolean isBeingInstalled(ApiPod pod) {
         return rollout.revisions().stream().allMatch(each -> each.number() == 1)
                 && !pod.isOlder(pod.created(), INSTALLATION);
     }
 
-    /** @param exit of its last crash, which proves nothing if that instance had started too early */
+    /** True if this crash proves nothing, because the container may have started before a dependency was usable. */
     boolean mayExplain(ApiPod pod, JsonNode exit) {
         Instant startedAt = Api.time(exit, "startedAt", pod.now());
         return isBeingInstalled(pod)
                 || ofOtherWorkloads.stream()
                         .filter(other -> Duration.between(other.created(), pod.created())
                                         .abs()
-                                        .compareTo(TOGETHER)
+                                        .compareTo(DEPLOYED_TOGETHER)
                                 < 0)
                         .filter(other -> !other.isDeleted() && (other.isReady() || other.restarts() < 2))
                         .filter(other -> !other.parsed().workload().kind().equals("CronJob"))
                         .anyMatch(other -> usableSince(other).plus(ROUTING).isAfter(startedAt));
     }
 
-    /** A Job, such as a migration, must have ended. */
+    /** Returns since when other pods can rely on this one. A Job, such as a migration, must have ended. */
     private static Instant usableSince(ApiPod pod) {
         if (pod.hasEnded()) {
             return pod.parsed().lastExit().orElse(pod.created());

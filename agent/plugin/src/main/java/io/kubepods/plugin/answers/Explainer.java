@@ -26,6 +26,7 @@ import tools.jackson.databind.JsonNode;
  * @param container "" for all
  */
 record Explainer(Snapshot snapshot, Target target, String container) {
+    /** Judges the snapshot. Throws IllegalArgumentException if the name matches nothing, and no answer is missing. */
     Explanation explain() {
         checkContainer();
         Snapshot.FromApi api = snapshot.api();
@@ -61,7 +62,7 @@ record Explainer(Snapshot snapshot, Target target, String container) {
                 null);
     }
 
-    /** A mistyped name must not look like "no problem". */
+    /** Throws if no pod has the selected container. A mistyped name must not look like "no problem". */
     private void checkContainer() {
         if (container.isEmpty()) {
             return;

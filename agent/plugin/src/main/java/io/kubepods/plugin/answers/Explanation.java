@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What is wrong with one pod, or with a workload and its replicas.
  *
- * @param problems of the workload, like {@code notes}
+ * @param problems those of the workload itself. The same holds for {@code notes}
  * @param notChecked the objects that could not be read, with the reason in parentheses
  * @param error why no agent could be asked; null if they were found
  * @param rollout null unless the newest revision of the workload fails
- * @param gate null without {@code --wait}
- * @param needed null unless a pod fails because of a Service
+ * @param gate the outcome of the rollout; null without {@code --wait}
+ * @param needed a broken Service that makes a pod fail, with its own explanation; otherwise null
  */
 public record Explanation(
         Coverage coverage,
@@ -45,11 +45,13 @@ public record Explanation(
     public record Needed(ObjectRef service, Explanation explanation) {}
 
     /**
+     * One pod on one node, with its problems.
+     *
      * @param node "" if it has none
      * @param status as in {@code kubectl get pods}, or Deleted
      * @param problems the agent's and Kubernetes' together, like {@code notes} and {@code notChecked}
      * @param report null if no agent gave one
-     * @param ooms of a pod without a report
+     * @param ooms the OOM kills of a pod without a report
      */
     public record Replica(
             String namespace,
@@ -91,7 +93,7 @@ public record Explanation(
                     namespace, pod, node, status, message, restarts, problems, notes, notChecked, other, ooms);
         }
 
-        /** A problem may become a note. */
+        /** Returns a copy with each problem and note changed. A problem may become a note. */
         public Replica map(UnaryOperator<Problem> change) {
             Map<Boolean, List<Problem>> byIsNote = Stream.concat(problems.stream(), notes.stream())
                     .map(change)
@@ -112,7 +114,8 @@ public record Explanation(
     }
 
     /**
-     * @param container "" for all
+     * Judges the snapshot. An empty container name selects all containers.
+     *
      * @throws IllegalArgumentException if there is no such pod, workload or container
      */
     public static Explanation of(Snapshot snapshot, Target target, String container) {
@@ -127,6 +130,7 @@ public record Explanation(
         return new Explanation(coverage, problems, notes, notChecked, pods, error, rollout, gate, cause);
     }
 
+    /** Returns the first Service that is the cause of a pod's problem. */
     public Optional<ObjectRef> brokenService() {
         return pods.stream()
                 .flatMap(pod -> pod.diagnosis().first().stream())

@@ -47,15 +47,15 @@ import tools.jackson.databind.JsonNode;
  * </ul>
  */
 public record Gate(State state, String reason) {
-    private static final Duration LEAST_RUN = Duration.ofSeconds(30);
+    private static final Duration MIN_RUN = Duration.ofSeconds(30);
 
-    /** Such a container is ready before it crashes, and a busy kubelet can report the crash 20 s late. */
-    private static final Duration LEAST_RUN_WITHOUT_PROBE = Duration.ofMinutes(1);
+    /** Without a readiness probe, a container is ready before it crashes. A busy kubelet can report that 20 s late. */
+    private static final Duration MIN_RUN_WITHOUT_PROBE = Duration.ofMinutes(1);
 
     /** The longest time that the gate waits for two runs of a liveness probe, after any startup probe. */
     private static final Duration LONGEST_WATCH = Duration.ofMinutes(3);
 
-    /** A kubelet sends 25 about a pod, and the gate lists only those of probes. */
+    /** The count from which Events may be missing. A kubelet sends 25 per pod; the gate lists only those of probes. */
     private static final int MANY_EVENTS = 15;
 
     /** A run of this length ends the kubelet's back-off. */
@@ -64,11 +64,11 @@ public record Gate(State state, String reason) {
     /** A program that waits for its database often fails twice. So the third instance has this long after the second crash to get further. */
     private static final Duration THIRD_TRY = Duration.ofSeconds(45);
 
-    /** A registry may fail for a moment, and a Secret may be created just after its pod. */
-    private static final Duration RETRIES = Duration.ofSeconds(45);
+    /** How long an error must last. A registry may fail for a moment, and a Secret may come just after its pod. */
+    private static final Duration RETRY_TIME = Duration.ofSeconds(45);
 
-    private static final Set<String> HOPELESS = Set.of("InvalidImageName", "ErrImageNeverPull");
-    private static final Set<String> RETRIED =
+    private static final Set<String> HOPELESS_REASONS = Set.of("InvalidImageName", "ErrImageNeverPull");
+    private static final Set<String> RETRIED_REASONS =
             Set.of("ErrImagePull", "ImagePullBackOff", "CreateContainerConfigError", "CreateContainerError");
 
     public enum State {
@@ -77,7 +77,7 @@ public record Gate(State state, String reason) {
         FAILED
     }
 
-    /** @throws IllegalArgumentException if the workload does not roll out by itself */
+    /** Decides the state. Throws IllegalArgumentException if the workload does not roll out by itself. */
     public static Gate of(Snapshot snapshot) {
         Rollout rollout = snapshot.rollout();
         if (rollout.workload().updatesOnlyDeletedPods()) {
@@ -99,42 +99,44 @@ public record Gate(State state, String reason) {
         List<ApiPod> pods = rollout.podsOf(current);
         return pods.stream()
                 .flatMap(pod -> problems.getOrDefault(pod.ref(), List.of()).stream()
-                        .flatMap(problem -> failure(problem, pod, dependencies).stream())
+                        .flatMap(problem -> podFailure(problem, pod, dependencies).stream())
                         .map(why -> "pod " + pod.parsed().name() + ": " + why))
                 .findFirst()
-                .or(() -> failure(
+                .or(() -> workloadFailure(
                         problems.getOrDefault(rollout.workload().ref(), List.of()), rollout, pods, snapshot.time()))
                 .map(why -> new Gate(State.FAILED, current + " cannot become healthy (" + why + ")"))
                 .orElseGet(() -> progress(rollout, current, pods));
     }
 
+    /** Returns WAITING or PASSED for a rollout that has not failed. */
     private static Gate progress(Rollout rollout, Revision current, List<ApiPod> pods) {
         JsonNode spec = rollout.workload().json().path("spec");
-        int kept = spec.at("/updateStrategy/rollingUpdate/partition").asInt(0);
-        int wanted = Math.max(0, rollout.wantedPods() - kept);
+        int partition = spec.at("/updateStrategy/rollingUpdate/partition").asInt(0);
+        int wantedPods = Math.max(0, rollout.wantedPods() - partition);
         Duration minReady = Duration.ofSeconds(spec.path("minReadySeconds").asInt(0));
-        long ready = pods.stream().filter(ApiPod::isReady).count();
-        String state = current + " has " + ready + " of " + count(wanted, "pod") + " ready";
-        if (ready < wanted) {
+        long readyPods = pods.stream().filter(ApiPod::isReady).count();
+        String state = current + " has " + readyPods + " of " + count(wantedPods, "pod") + " ready";
+        if (readyPods < wantedPods) {
             boolean crashes = pods.stream().anyMatch(pod -> !pod.isReady() && pod.restarts() > 2);
             return new Gate(
                     State.WAITING,
                     state + (crashes ? "; a pod crashes, but may wait for something that was deployed with it" : ""));
         }
-        if (rollout.oldPods().size() > kept) {
+        if (rollout.oldPods().size() > partition) {
             return new Gate(State.WAITING, state + ", and old pods are left");
         }
         // A workload that grows always has a young pod. The older half shows that the template works.
-        long proven = pods.stream().filter(Gate::isProven).count();
-        long available = pods.stream()
+        long provenPods = pods.stream().filter(Gate::isProven).count();
+        long availablePods = pods.stream()
                 .filter(pod -> pod.isReady() && pod.isOlder(pod.readySince(), minReady))
                 .filter(pod -> isProven(pod) || (pod.restarts() == 0 && !failsLiveness(pod)))
                 .count();
-        return available < wanted || 2 * proven < wanted
+        return availablePods < wantedPods || 2 * provenPods < wantedPods
                 ? new Gate(State.WAITING, state + "; checking that they stay up")
                 : new Gate(State.PASSED, state);
     }
 
+    /** True if the pod is ready, and its containers have run long enough without a recent failure of liveness. */
     private static boolean isProven(ApiPod pod) {
         return pod.isReady()
                 && !failsLiveness(pod)
@@ -142,20 +144,24 @@ public record Gate(State state, String reason) {
                         .allMatch(each -> hasLasted(pod, each) && hasTriedLiveness(pod, text(each, "name")));
     }
 
-    /** A container stays ready while its liveness probe fails, and during the grace period of the kill. */
+    /** True if a liveness probe has failed recently. A container stays ready meanwhile, and during its grace period. */
     private static boolean failsLiveness(ApiPod pod) {
         return pod.statuses().stream()
                 .map(status -> liveness(pod, text(status, "name")))
                 .anyMatch(probe -> !probe.failures()
-                        .since(pod.now().minus(twoTries(probe)).minus(LEAST_RUN))
+                        .since(pod.now().minus(twoTries(probe)).minus(MIN_RUN))
                         .isEmpty());
     }
 
-    /** The probe begins after its delay and after the startup probe. If the kubelet may be dropping Events, only a restart shows its failure. */
+    /**
+     * True if the liveness probe has had time to fail, or there is none. The probe begins after its delay and after the
+     * startup probe. If the kubelet may be dropping Events, only a restart shows its failure.
+     */
     private static boolean hasTriedLiveness(ApiPod pod, String container) {
         Probe probe = liveness(pod, container);
         Instant startedAt = pod.specOf(container).has("startupProbe") ? pod.readySince() : pod.runningSince(container);
-        Duration watch = pod.events().isReadable() && pod.events().occurrences() < MANY_EVENTS
+        boolean hasAllEvents = pod.events().isReadable() && pod.events().occurrences() < MANY_EVENTS;
+        Duration watch = hasAllEvents
                 ? twoTries(probe)
                         .plusSeconds(probe.spec().path("initialDelaySeconds").asInt(0))
                 : probe.times()
@@ -173,24 +179,24 @@ public record Gate(State state, String reason) {
         return Duration.ofSeconds(2L * probe.spec().path("periodSeconds").asInt(10));
     }
 
-    /** After a crash, a container must run twice as long as it did before. */
+    /** True unless the container runs and is too young. After a short run, it must last twice as long as that run. */
     private static boolean hasLasted(ApiPod pod, JsonNode status) {
         Instant startedAt = Api.time(status.at("/state/running"), "startedAt");
         Duration lastRun = lastRun(status);
         boolean hasProbe = pod.specOf(text(status, "name")).has("readinessProbe");
         return startedAt == null
-                || (pod.isOlder(startedAt, hasProbe ? LEAST_RUN : LEAST_RUN_WITHOUT_PROBE)
+                || (pod.isOlder(startedAt, hasProbe ? MIN_RUN : MIN_RUN_WITHOUT_PROBE)
                         && (lastRun.compareTo(LONG_RUN) >= 0 || pod.isOlder(startedAt, lastRun.multipliedBy(2))));
     }
 
-    /** A pod without a node is not among these, because an autoscaler may add one. */
-    private static Optional<String> failure(Problem problem, ApiPod pod, Dependencies dependencies) {
+    /** Returns why this problem of a pod is final. A lack of nodes never is, because an autoscaler may add one. */
+    private static Optional<String> podFailure(Problem problem, ApiPod pod, Dependencies dependencies) {
         Cause cause = problem.cause();
         String container = String.valueOf(problem.container());
         if (cause.is(Cause.Kind.VOLUME_OF_OLD_POD)) {
             return Optional.of("it waits for the volume of an old pod");
         }
-        if (cause.is(Cause.Kind.MISSING_VOLUME_SOURCE) && hasRetried(pod) && !dependencies.isBeingInstalled(pod)) {
+        if (cause.is(Cause.Kind.MISSING_VOLUME_SOURCE) && cannotMount(pod) && !dependencies.isBeingInstalled(pod)) {
             return Optional.of("the Secret or ConfigMap of a volume does not exist");
         }
         boolean mayGetSecret =
@@ -206,11 +212,11 @@ public record Gate(State state, String reason) {
                 : Optional.empty();
     }
 
-    private static boolean hasRetried(ApiPod pod) {
+    private static boolean cannotMount(ApiPod pod) {
         return pod.events()
                 .withReason("FailedMount")
                 .newest()
-                .filter(last -> last.last().isAfter(last.first().plus(RETRIES)))
+                .filter(last -> last.last().isAfter(last.first().plus(RETRY_TIME)))
                 .isPresent();
     }
 
@@ -231,13 +237,11 @@ public record Gate(State state, String reason) {
                 && pod.isOlder(
                         Api.time(status.at("/state/running"), "startedAt", pod.now()),
                         lastRun(status).multipliedBy(2));
-        return isDown
-                && !hasGotFurther
-                && ((crashes > 2 && !runs) || pod.isOlder(endedAt, THIRD_TRY))
-                && !dependencies.mayExplain(pod, exit);
+        boolean hasHadThirdTry = (crashes > 2 && !runs) || pod.isOlder(endedAt, THIRD_TRY);
+        return isDown && !hasGotFurther && hasHadThirdTry && !dependencies.mayExplain(pod, exit);
     }
 
-    /** The status keeps its error while the next pull runs, which may succeed. */
+    /** True if the container's error is final. The status keeps an error during the next pull, which may succeed. */
     private static boolean cannotStart(ApiPod pod, Unready container) {
         String reason = String.valueOf(container.waiting());
         Events events = pod.events().ofContainer(container.container());
@@ -250,10 +254,11 @@ public record Gate(State state, String reason) {
                 .newest()
                 .filter(pull -> errors.since(pull.last()).isEmpty())
                 .isPresent();
-        return HOPELESS.contains(reason) || (RETRIED.contains(reason) && pod.isOlder(since, RETRIES) && !isPulling);
+        return HOPELESS_REASONS.contains(reason)
+                || (RETRIED_REASONS.contains(reason) && pod.isOlder(since, RETRY_TIME) && !isPulling);
     }
 
-    private static Optional<String> failure(
+    private static Optional<String> workloadFailure(
             List<Problem> ofWorkload, Rollout rollout, List<ApiPod> newPods, Instant now) {
         JsonNode json = rollout.workload().json();
         if (ofWorkload.stream().anyMatch(each -> each.cause().is(Cause.Kind.PROGRESS_DEADLINE))) {
@@ -262,7 +267,7 @@ public record Gate(State state, String reason) {
         // A terminating pod still counts against a quota.
         boolean isRefused = ofWorkload.stream().anyMatch(WorkloadProblems.PODS_NOT_CREATED::matches)
                 && Api.time(Api.condition(json, "ReplicaFailure", "True"), "lastTransitionTime", now)
-                        .plus(RETRIES)
+                        .plus(RETRY_TIME)
                         .isBefore(now)
                 && newPods.isEmpty()
                 && rollout.pods().stream().noneMatch(ApiPod::isDeleted);

@@ -25,12 +25,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** OOM kills, evictions and other abnormal ends on many nodes, newest first. */
+/** OOM kills, evictions and other abnormal terminations on many nodes, newest first. */
 public record Incidents(Instant since, Coverage coverage, List<Incident> incidents) {
     /**
+     * One termination or OOM kill.
+     *
      * @param oomCause the limit that was hit; null for other causes
      * @param sentence the agent's facts, and what they suggest
-     * @param problems one, with Kubernetes' evidence
+     * @param problems exactly one problem, with Kubernetes' evidence
      */
     public record Incident(
             Instant time,

@@ -36,10 +36,10 @@ public record NodeSummary(
         List<Use> mostCpu,
         List<String> evictedNext,
         List<Incidents.Incident> incidents) {
-    private static final int SHOWN = 3;
-    private static final double LONG_WAIT = 0.25;
+    private static final int MAX_PODS = 3;
+    private static final double LONG_WAIT_RATIO = 0.25;
 
-    /** @param waitingPods the number that waited for CPUs in a quarter of the last minute */
+    /** The CPU use of all pods. {@code waitingPods} waited for CPUs in at least a quarter of the last minute. */
     public record Cpu(double usedCores, @Nullable Double allocatableCores, int waitingPods) {}
 
     public record Use(String pod, long workingSetBytes, double cores) {
@@ -65,15 +65,17 @@ public record NodeSummary(
                         Objects.requireNonNullElse(row.cpu().cores(), 0.0)))
                 .collect(Collectors.toMap(Use::pod, each -> each, Use::plus, TreeMap::new))
                 .values();
-        long allocatable =
+        long allocatableMillis =
                 QuantityReader.quantities(node.at("/status/allocatable")).cpuMillis();
-        long waiting = rows.stream()
-                .filter(row -> Objects.requireNonNullElse(row.cpu().contentionRatio(), 0.0) >= LONG_WAIT)
+        long waitingPods = rows.stream()
+                .filter(row -> Objects.requireNonNullElse(row.cpu().contentionRatio(), 0.0) >= LONG_WAIT_RATIO)
                 .map(ContainerReport::podPath)
                 .distinct()
                 .count();
         Cpu cpu = new Cpu(
-                pods.stream().mapToDouble(Use::cores).sum(), allocatable > 0 ? allocatable / 1e3 : null, (int) waiting);
+                pods.stream().mapToDouble(Use::cores).sum(),
+                allocatableMillis > 0 ? allocatableMillis / 1e3 : null,
+                (int) waitingPods);
         return new NodeSummary(
                 name,
                 state(node),
@@ -85,7 +87,7 @@ public record NodeSummary(
                         .filter(row -> row.evictionRank() != null)
                         .map(ContainerReport::podPath)
                         .distinct()
-                        .limit(SHOWN)
+                        .limit(MAX_PODS)
                         .toList(),
                 recent.incidents().stream()
                         .filter(each -> Stream.of(
@@ -95,10 +97,10 @@ public record NodeSummary(
     }
 
     private static List<Use> most(Collection<Use> pods, Comparator<Use> order) {
-        return pods.stream().sorted(order.reversed()).limit(SHOWN).toList();
+        return pods.stream().sorted(order.reversed()).limit(MAX_PODS).toList();
     }
 
-    /** Some add-ons have conditions that are true on a healthy node. */
+    /** Returns the state. Only known conditions count, because some add-ons have ones that are true when healthy. */
     private static List<String> state(JsonNode node) {
         if (node.isMissingNode()) {
             return List.of();

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The causes of trouble in a namespace, on a node or in the cluster, the worst first. The components are fields of the JSON.
  *
- * @param pods the number that was checked
+ * @param pods the number of pods that were checked
  * @param recovered the number of pods that have failed earlier, and have been ready for a while or were replaced
  * @param node null unless one node was selected
- * @param alerts the open ones
+ * @param alerts the open alerts
  */
 public record Overview(
         Instant time,
@@ -37,11 +37,13 @@ public record Overview(
     public record OpenAlert(String node, AlertReport alert) {}
 
     /**
+     * One cause, with all that suffers from it.
+     *
      * @param subject what is at fault: a workload, a pod without one, a Service, a node or a quota
      * @param example the pod or other object of which {@code problem} is the verdict
-     * @param isOutage true if a workload has no ready pod because of it, or a Service reaches none
-     * @param pods the number that suffer from it
-     * @param affected the other workloads that suffer from it
+     * @param isOutage true if a workload has no ready pod because of this cause, or a Service reaches none
+     * @param pods the number of pods that suffer from the cause
+     * @param affected the other workloads that suffer from the cause
      */
     public record Entry(
             ObjectRef subject,

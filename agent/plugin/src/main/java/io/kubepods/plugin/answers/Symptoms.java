@@ -22,20 +22,22 @@ import java.util.stream.Stream;
 /** Selects the problems for an overview: the worst one of each pod, what a pod does to its node, and those of workloads and Services. */
 final class Symptoms {
     /**
-     * @param workload the subject itself if it has none
-     * @param node "" if it has none
+     * One problem of a pod, workload or Service.
+     *
+     * @param workload the subject's workload; the subject itself if it has none
+     * @param node "" if the subject has no node
      * @param isDown true if the workload has no ready pod
      */
     record Symptom(ObjectRef subject, ObjectRef workload, String node, Problem problem, boolean isDown) {}
 
     private final Snapshot snapshot;
-    private final Set<ObjectRef> serving;
+    private final Set<ObjectRef> readyWorkloads;
     private final List<Symptom> all = new ArrayList<>();
-    private int recovered;
+    private int recoveredPods;
 
     Symptoms(Snapshot snapshot, Verdicts verdicts) {
         this.snapshot = snapshot;
-        serving = snapshot.api().surroundings().services().backends().values().stream()
+        readyWorkloads = snapshot.api().surroundings().services().backends().values().stream()
                 .flatMap(Set::stream)
                 .filter(each -> each.state() == Backend.State.READY)
                 .map(Backend::workload)
@@ -49,7 +51,7 @@ final class Symptoms {
     }
 
     int recovered() {
-        return recovered;
+        return recoveredPods;
     }
 
     private void addPod(Verdict verdict) {
@@ -61,16 +63,16 @@ final class Symptoms {
         List<Problem> lasting = problems.stream()
                 .filter(each -> !verdict.isPast(each, snapshot.time()))
                 .toList();
-        recovered += lasting.isEmpty() && !problems.isEmpty() ? 1 : 0;
+        recoveredPods += lasting.isEmpty() && !problems.isEmpty() ? 1 : 0;
         ObjectRef workload = workloadOf(verdict.subject());
-        boolean isDown = pod != null && !pod.hasEnded() && !pod.isDeleted() && !serving.contains(workload);
+        boolean isDown = pod != null && !pod.hasEnded() && !pod.isDeleted() && !readyWorkloads.contains(workload);
         Stream.concat(lasting.stream().limit(1), lasting.stream().filter(each -> each.has(Trait.HARMS_NODE)))
                 .distinct()
                 .forEach(problem -> all.add(
                         new Symptom(verdict.subject(), workload, verdict.pod().node(), problem, isDown)));
     }
 
-    /** Only its name shows the workload of a deleted pod. */
+    /** Returns the pod's workload, or else the pod itself. The workload of a deleted pod is guessed by its name. */
     private ObjectRef workloadOf(ObjectRef pod) {
         Snapshot.Surroundings known = snapshot.api().surroundings();
         return Optional.ofNullable(known.workloadOfPod().get(pod.path()))
@@ -94,12 +96,10 @@ final class Symptoms {
             boolean followsPods = PluginCatalogue.has(problem, Trait.FOLLOWS_PODS)
                     && all.stream().anyMatch(each -> each.workload.equals(subject) || mayOwn(subject, each.subject));
             if (!followsPods) {
-                all.add(new Symptom(
-                        subject,
-                        subject,
-                        "",
-                        problem,
-                        !serving.contains(subject) && !subject.kind().endsWith("Job") && !problem.hasSuspicion()));
+                boolean isDown = !readyWorkloads.contains(subject)
+                        && !subject.kind().endsWith("Job")
+                        && !problem.hasSuspicion();
+                all.add(new Symptom(subject, subject, /* node= */ "", problem, isDown));
             }
         }
     }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param total the number of selected containers, of which {@code containers} has the worst
  * @param inTrouble the number of containers and workloads with a problem
- * @param workloads those with a problem that no row shows
+ * @param workloads the workloads with a problem that no row shows
  * @param nodeMemory null unless one node was selected
  * @param podsWithoutData the status of each selected pod without a row, such as one that is starting
  */
@@ -86,7 +86,7 @@ public record TopReport(
         return new TopReport(
                 snapshot.time(),
                 order == ContainerOrder.EVICTION ? coverage.with(EVICTION_ORDER) : coverage,
-                rows.size() + fetched.omitted() + unmeasured(snapshot, rows),
+                rows.size() + fetched.omitted() + countUnmeasured(snapshot, rows),
                 (int) rows.stream().filter(row -> row.container.trouble() > 0).count()
                         + fetched.omittedInTrouble()
                         + workloads.size(),
@@ -112,7 +112,7 @@ public record TopReport(
     }
 
     /** Counts the containers that have neither an agent nor a problem. */
-    private static int unmeasured(Snapshot snapshot, List<Row> rows) {
+    private static int countUnmeasured(Snapshot snapshot, List<Row> rows) {
         Set<String> shown = rows.stream().map(row -> row.container.path()).collect(Collectors.toSet());
         return (int) snapshot.api().pods().stream()
                 .map(Snapshot.ListedPod::pod)
@@ -123,7 +123,7 @@ public record TopReport(
                 .count();
     }
 
-    /** Leaves out what follows from the problems of its pods, which are named after it. */
+    /** Returns the workload with its problems, if it has any. Leaves out those that follow from a pod's row. */
     private static Optional<TroubledWorkload> troubled(Verdict verdict, List<Row> rows) {
         ObjectRef workload = verdict.subject();
         Target target = new Target(workload.namespace(), workload.kind().toLowerCase(Locale.ROOT), workload.name());
