@@ -17,14 +17,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds out whether a store has only a part of the history. An earlier replica may have run on any node, so the store must know all agents.
- * Each query may reach another server, so each answer must show what its server knows.
+ * Finds out whether Prometheus has only a part of the history. An earlier replica may have run on any node, so
+ * Prometheus must know all agents. Each query may reach another server, so two <em>proofs</em> are added to it: the
+ * number of known agents, and the observed seconds. For example, 20 agents are ready, of which 5 are new. A tenth may
+ * be unknown for being new, so each answer must know 18.
  */
 final class Completeness {
-    /** A store needs a scrape and an evaluation of the rules to know a new pod. */
+    /** The age from which Prometheus should know a pod. It needs a scrape and an evaluation of the rules. */
     private static final Duration DELAY = Duration.ofMinutes(10);
 
-    /** The hourly maxima bridge an outage of this length. */
+    /** The longest outage that the hourly maxima bridge. */
     private static final Duration BRIDGED = Duration.ofHours(5);
 
     /** The characters that the names of the agents' DaemonSets may add to each query. */
@@ -33,20 +35,17 @@ final class Completeness {
     private final long expectedAgents;
     private final String proofs;
     private final DoubleSummaryStatistics knownAgents = new DoubleSummaryStatistics();
-    private final DoubleSummaryStatistics seconds = new DoubleSummaryStatistics();
+    private final DoubleSummaryStatistics observedSeconds = new DoubleSummaryStatistics();
 
-    /**
-     * @param cluster a matcher for the cluster
-     * @param scope matchers for the cluster and the workloads
-     */
+    /** Builds the proofs. {@code cluster} is a PromQL matcher, and {@code scope} also matches the workloads. */
     Completeness(List<Agents.Member> all, String cluster, String scope, Duration range, Instant now) {
         List<Agents.Member> agents = ofLargestDaemonSets(all);
         List<Agents.Member> ready =
                 agents.stream().filter(Agents.Member::isReady).toList();
-        long recent = ready.stream()
+        long newAgents = ready.stream()
                 .filter(each -> !shouldBeKnown(each.created(), now))
                 .count();
-        expectedAgents = ready.size() - Math.min(recent, ready.size() / 10); // after a rollout, all are new
+        expectedAgents = ready.size() - Math.min(newAgents, ready.size() / 10); // after a rollout, all are new
         String daemonSets = String.join(
                 ", ",
                 cluster,
@@ -81,7 +80,7 @@ final class Completeness {
         return kept;
     }
 
-    /** @param created a pod's creationTimestamp. In this format, the order of texts is that of times. */
+    /** True if a pod with this creationTimestamp is old enough to be known. In this format, texts sort like times. */
     static boolean shouldBeKnown(String created, Instant now) {
         return created.compareTo(now.minus(DELAY).toString()) < 0;
     }
@@ -95,11 +94,11 @@ final class Completeness {
         return " or label_replace(" + expression + ", \"proof\", \"" + name + "\", \"\", \"\")";
     }
 
-    /** The result also has series without a workload. */
+    /** Runs the query together with the proofs, and records those. Their series stay in the result. */
     JsonNode query(Prometheus.Store store, String expression) throws IOException, InterruptedException {
         JsonNode result = store.query("(" + expression + ")" + proofs);
         knownAgents.accept(value(result, "agents"));
-        seconds.accept(value(result, "seconds"));
+        observedSeconds.accept(value(result, "seconds"));
         return result;
     }
 
@@ -110,13 +109,16 @@ final class Completeness {
                 .sum();
     }
 
-    /** Call after all queries. A store that hides the agents' namespace can be checked only by the pods of each workload. */
+    /**
+     * Returns why the history is partial, if the proofs show that. Call after all queries. A store that hides the
+     * agents' namespace can be checked only by the pods of each workload.
+     */
     Optional<String> problem() {
         if (knownAgents.getMax() > 0 && knownAgents.getMin() < expectedAgents) {
             return Optional.of("Prometheus knows only " + Math.round(knownAgents.getMin()) + " of " + expectedAgents
                     + " agents. It is a shard, cannot scrape some nodes, or has not seen new ones yet.");
         }
-        if (seconds.getMax() - seconds.getMin() > BRIDGED.toSeconds()) {
+        if (observedSeconds.getMax() - observedSeconds.getMin() > BRIDGED.toSeconds()) {
             return Optional.of("The answers came from several servers with histories of different lengths.");
         }
         return Optional.empty();

@@ -22,7 +22,7 @@ final class ContainerNeeds {
     private Duration observedInHistory = Duration.ZERO;
     private long memoryLimitOfDay;
 
-    /** @param name such as {@code limits.cpu} or {@code spec.resources.limits.cpu} */
+    /** Returns the needs of a setting such as {@code limits.cpu} or {@code spec.resources.limits.cpu}. */
     SettingNeeds setting(String name) {
         Raise raise = Raise.of(name);
         return settings.computeIfAbsent(raise.shortSetting(), _ -> new SettingNeeds(raise.resource()));
@@ -41,7 +41,7 @@ final class ContainerNeeds {
         minutesOfAgents = Math.max(minutesOfAgents, Objects.requireNonNullElse(replica.observedMinutes(), 0));
     }
 
-    /** @param memoryLimitOfDay see {@link #memoryLimitOfDay()} */
+    /** Sets the time that Prometheus has observed, and the {@link #memoryLimitOfDay()}. */
     void setHistory(Duration observed, long memoryLimitOfDay) {
         observedInHistory = observed;
         this.memoryLimitOfDay = memoryLimitOfDay;

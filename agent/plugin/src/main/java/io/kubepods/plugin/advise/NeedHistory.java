@@ -37,10 +37,10 @@ final class NeedHistory {
     static @Nullable String clusterOf(List<String> podUids, Prometheus.Store store)
             throws IOException, InterruptedException {
         String uids = podUids.stream().limit(20).collect(Collectors.joining("|"));
-        List<String> own =
+        List<String> ofPods =
                 clusters(store, "group by (cluster) (last_over_time(kubepods_pod_info{uid=~\"" + uids + "\"}[1h]))");
-        if (own.size() == 1) {
-            return own.getFirst();
+        if (ofPods.size() == 1) {
+            return ofPods.getFirst();
         }
         List<String> all = clusters(store, CLUSTERS);
         if (!all.stream().allMatch(String::isEmpty)) {
@@ -59,7 +59,7 @@ final class NeedHistory {
                 .toList();
     }
 
-    /** Returns why the store has only a part of the history, if its answers show that. */
+    /** Runs all queries, and adds the results to the workloads. Returns why the history is partial, if that shows. */
     static Optional<String> read(
             Prometheus.Store store,
             String cluster,
@@ -94,6 +94,7 @@ final class NeedHistory {
         return completeness.problem();
     }
 
+    /** Returns the matchers for one workload, one namespace or all namespaces, whichever covers these workloads. */
     private static String selector(List<WorkloadNeeds> workloads) {
         WorkloadNeeds first = workloads.getFirst();
         if (!workloads.stream().allMatch(each -> each.namespace.equals(first.namespace))) {
@@ -104,7 +105,7 @@ final class NeedHistory {
         return matcher("namespace", first.namespace) + (isByName ? "," + matcher("workload", name) : "");
     }
 
-    /** A string of JSON is also one of PromQL. */
+    /** Returns a PromQL matcher. A quoted string of JSON is also valid in PromQL. */
     private static String matcher(String label, String value) {
         return label + "=" + JsonMapper.shared().writeValueAsString(value);
     }

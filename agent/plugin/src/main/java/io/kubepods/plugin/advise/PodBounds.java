@@ -27,25 +27,26 @@ record PodBounds(PodSpec current, LimitRanges ranges, Quantities nodeSize) {
         if (resource.in(nodeSize) > 0 && request > largestThatFits) {
             return new Why("node_size", "the pod would not fit its nodes");
         }
-        long ownRequest = resource.request(next.podLevel());
-        long ownLimit = resource.limit(next.podLevel());
-        long requests = sum(next, resource, Resources::requests);
-        long most = ownRequest == ABSENT ? ownLimit : ownRequest;
-        if ((most != ABSENT && requests > most)
-                || (ownLimit != ABSENT
-                        && next.allContainers().anyMatch(each -> resource.limit(each.resources()) > ownLimit))) {
+        long podRequest = resource.request(next.podLevel());
+        long podLimit = resource.limit(next.podLevel());
+        long sumOfRequests = sum(next, resource, Resources::requests);
+        long maxRequests = podRequest == ABSENT ? podLimit : podRequest;
+        boolean exceedsRequests = maxRequests != ABSENT && sumOfRequests > maxRequests;
+        if (exceedsRequests
+                || (podLimit != ABSENT
+                        && next.allContainers().anyMatch(each -> resource.limit(each.resources()) > podLimit))) {
             return new Why("pod_resources", "it would exceed the pod's own spec.resources; raise those first");
         }
         boolean isAllowed = ranges.bounds("Pod", resource)
                 .allow(
-                        Math.max(ownRequest, requests),
-                        ownLimit == ABSENT ? sum(next, resource, Resources::limits) : ownLimit);
+                        Math.max(podRequest, sumOfRequests),
+                        podLimit == ABSENT ? sum(next, resource, Resources::limits) : podLimit);
         return isAllowed
                 ? null
                 : new Why("limit_range_pod", "a LimitRange for pods would reject the sum of all containers");
     }
 
-    /** The most that containers have at the same time. A missing value counts as 0. */
+    /** Returns the highest sum of requests or limits of containers that run together. A missing value counts as 0. */
     private static long sum(PodSpec pod, Resource resource, Function<Resources, ResourceAmounts> part) {
         Function<ContainerSpec, Resources> asRequests =
                 each -> new Resources(part.apply(each.resources()), ResourceAmounts.NONE);

@@ -76,14 +76,14 @@ public final class Prometheus {
     String clusterLabel;
 
     interface Store {
-        /** The series of an instant query. */
+        /** Runs an instant query, and returns its series. */
         JsonNode query(String expression) throws IOException, InterruptedException;
     }
 
-    /** @param problem why it may have only a part of the history */
+    /** A store, and why it may have only a part of the history. */
     record Source(Store store, Optional<String> problem) {}
 
-    /** @param notes gets a sentence about the store that was found, or about why there is none */
+    /** Returns the store that the flags name, or searches for one. A search explains its outcome in the notes. */
     Optional<Source> connect(
             Cluster cluster, List<Agents.Member> agents, UnaryOperator<String> environment, List<String> notes)
             throws IOException, InterruptedException {
@@ -94,16 +94,18 @@ public final class Prometheus {
             throw new IllegalArgumentException(
                     "A token, headers and a certificate authority need --prometheus with a URL.");
         }
+        if (address.equals("none")) {
+            return Optional.empty();
+        }
         try {
-            return address.equals("none")
-                    ? Optional.empty()
-                    : address.isEmpty() ? search(cluster, agents, notes) : Optional.of(checked(cluster, address));
+            return address.isEmpty() ? search(cluster, agents, notes) : Optional.of(withShardCheck(cluster, address));
         } catch (Cluster.ForbiddenException e) {
             notes.add("Cannot look for Prometheus. " + e.getMessage());
             return Optional.empty();
         }
     }
 
+    /** Returns a trusted Service that has the recording rules, unless several namespaces have one. */
     private static Optional<Source> search(Cluster cluster, List<Agents.Member> agents, List<String> notes)
             throws IOException, InterruptedException {
         Set<String> services = StoreServices.trusted(cluster, agents, notes);
@@ -124,13 +126,13 @@ public final class Prometheus {
         String found = String.join(", ", byNamespace.values());
         if (byNamespace.size() == 1) {
             notes.add("The history is from the Service " + found + ".");
-            return Optional.of(checked(cluster, found));
+            return Optional.of(withShardCheck(cluster, found));
         }
         notes.addAll(found.isEmpty() ? problems : List.of("Several Services have a history: " + found + "."));
         return Optional.empty();
     }
 
-    private static Source checked(Cluster cluster, String service) throws IOException, InterruptedException {
+    private static Source withShardCheck(Cluster cluster, String service) throws IOException, InterruptedException {
         Store store = atService(cluster, service);
         String[] parts = service.split("[/:]", -1);
         return new Source(store, StoreServices.problem(cluster, parts[0], parts[1]));
@@ -194,7 +196,7 @@ public final class Prometheus {
         };
     }
 
-    /** The messages repeat no value, because it may have a password. */
+    /** Builds the request with its credentials. Error messages repeat no flag's value, which may have a password. */
     private HttpRequest.Builder request() {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder().header("Content-Type", "application/x-www-form-urlencoded");
@@ -224,12 +226,15 @@ public final class Prometheus {
                 : request.setHeader("Authorization", AgentLogin.bearer("--prometheus-token-file", tokenFile));
     }
 
-    /** Keeps parameters, such as extra_label of VictoriaMetrics. */
+    /** Appends /api/v1/query to a base URL. Keeps parameters, such as extra_label of VictoriaMetrics. */
     private static String queryPath(String base) {
         return base.replaceFirst("/*(/api/v1(/query)?/?)?(?=\\?|$)", "/api/v1/query");
     }
 
-    /** Thanos (warnings) and VictoriaMetrics (isPartial) answer even if a part of their data is unavailable. That part may have the peak. */
+    /**
+     * Returns the series of a response. Throws for an error, and for a partial result, whose missing part may have the
+     * peak. Thanos (warnings) and VictoriaMetrics (isPartial) answer even if some data is unavailable.
+     */
     private static JsonNode result(String body, int status) throws IOException {
         JsonNode answer;
         try {

@@ -23,7 +23,7 @@ final class SettingNeeds {
     private static final BinaryOperator<Need> HIGHER =
             BinaryOperator.maxBy(Comparator.comparingLong(Need::amount).thenComparing(Need::isRaise));
 
-    /** @param isRaise true if a replica needs more than it has */
+    /** A needed amount and its reason. {@code isRaise} is true if a replica needs more than it has. */
     record Need(long amount, boolean isRaise, Why reason) {}
 
     private final Resource resource;
@@ -62,7 +62,7 @@ final class SettingNeeds {
         }
     }
 
-    /** An estimate counts only if no replica has advice to raise this value. */
+    /** Adds the value that a problem's fix has estimated, unless a replica has advice to raise this setting. */
     void addEstimate(String quantity) {
         if (!recent().isRaise()) {
             addRaise(amount(quantity), Why.ESTIMATE);
@@ -94,7 +94,7 @@ final class SettingNeeds {
         inHistory = need;
     }
 
-    /** The store has a container's limits, and the requests of the whole pod. */
+    /** Sets the last value in the store, which has a container's limits and the requests of the whole pod. */
     void setLastRecorded(long value) {
         lastRecorded = value;
     }

@@ -14,23 +14,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the Services that may have the history, as NAMESPACE/SERVICE:PORT. */
+/** Finds the Services of Prometheus or a compatible store, as NAMESPACE/SERVICE:PORT. */
 final class StoreServices {
     /** The Services of the Prometheus Operator, of the chart prometheus, and of VictoriaMetrics. */
     private static final List<String> SELECTORS = List.of(
             "operated-prometheus=true", "app.kubernetes.io/name in (prometheus,vmsingle,victoria-metrics-single)");
 
     /** The chart writes its value plugin.prometheus into this annotation of the agents' DaemonSet. */
-    private static final String CHOSEN = "kubepods-exporter/prometheus";
+    private static final String CHOSEN_ANNOTATION = "kubepods-exporter/prometheus";
 
-    private static final int MAX_NAMED = 5;
+    private static final int MAX_IN_NOTE = 5;
 
     private StoreServices() {}
 
     /**
      * Returns only Services that the agents' administrator has chosen or created. Any tenant can label a Service and answer what it likes.
      *
-     * @param notes gets the names of the others, if there is no such Service
+     * @param notes gets the names of untrusted Services, if no trusted one exists
      */
     static Set<String> trusted(Cluster cluster, List<Agents.Member> agents, List<String> notes)
             throws IOException, InterruptedException {
@@ -42,7 +42,7 @@ final class StoreServices {
                     namespace,
                     "",
                     "",
-                    each -> trusted.add(text(each.at("/metadata/annotations"), CHOSEN)));
+                    each -> trusted.add(text(each.at("/metadata/annotations"), CHOSEN_ANNOTATION)));
         }
         trusted.removeIf(Prometheus.SERVICE.asMatchPredicate().negate());
         if (!trusted.isEmpty()) {
@@ -59,7 +59,7 @@ final class StoreServices {
         }
         if (trusted.isEmpty() && !others.isEmpty()) {
             notes.add("Not used, because anyone can give a Service the labels of Prometheus: "
-                    + others.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                    + others.stream().limit(MAX_IN_NOTE).collect(Collectors.joining(", "))
                     + ". Choose yours with --prometheus, or with the chart's plugin.prometheus.");
         }
         return trusted;

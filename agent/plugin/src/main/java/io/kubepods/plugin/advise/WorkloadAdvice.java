@@ -25,14 +25,14 @@ public record WorkloadAdvice(
         List<Container> containers,
         List<String> notes,
         @Nullable JsonNode patch) {
-    /** @param container "" for the pod's own resources */
+    /** The settings of one container. The name "" stands for the pod's own resources. */
     public record Container(String container, long observedMinutes, List<Setting> settings, List<String> notes) {
         boolean isChanged() {
             return settings.stream().anyMatch(Setting::isChanged);
         }
     }
 
-    /** @param blocked the value that the container needs, if something keeps {@code recommended} from reaching it; otherwise null */
+    /** One request or limit. {@code blocked} is the needed value if a constraint rules that out; otherwise null. */
     public record Setting(
             String setting,
             @Nullable String now,
@@ -49,9 +49,10 @@ public record WorkloadAdvice(
         }
     }
 
-    /** @param hasHistory false if no history was read. No value is then lowered */
+    /** The advice for all selected workloads. Without a usable history, no value is lowered. */
     public record Report(Coverage coverage, boolean hasHistory, List<WorkloadAdvice> workloads) {}
 
+    /** Returns the freed CPU and memory as one number, in cores. */
     double savings() {
         return freedCores + (double) freedBytes / Recommendation.BYTES_PER_CORE;
     }
