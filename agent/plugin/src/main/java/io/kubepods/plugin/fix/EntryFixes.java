@@ -29,18 +29,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record EntryFixes(Collector sources, @Nullable LogSource logs) {
     /**
-     * Each takes about ten requests. The text shows as many entries.
-     * Later entries, which only JSON and {@code -o wide} show, may lack the fix's value and command.
+     * The most pods that are fetched. Each takes about ten requests, and the text shows as many entries. Later entries,
+     * which only JSON and {@code -o wide} show, may lack the fix's value and command.
      */
     private static final int MAX_PODS = 10;
 
     public Overview addTo(Overview overview) throws InterruptedException {
         List<Overview.Entry> entries = new ArrayList<>();
-        int asked = 0;
+        int askedPods = 0;
         for (Overview.Entry entry : overview.causes()) {
             Problem problem = entry.problem();
-            if (entry.example().isPod() && dependsOnMore(problem)) {
-                Optional<Problem> ofPod = asked++ < MAX_PODS ? ofPod(entry.example(), problem) : Optional.empty();
+            if (entry.example().isPod() && needsPodDetails(problem)) {
+                Optional<Problem> ofPod =
+                        askedPods++ < MAX_PODS ? explainedProblem(entry.example(), problem) : Optional.empty();
                 problem = ofPod.orElseGet(() -> withoutValues(entry.problem()));
             }
             entries.add(entry.with(problem));
@@ -48,7 +49,7 @@ public record EntryFixes(Collector sources, @Nullable LogSource logs) {
         return overview.with(entries);
     }
 
-    private static boolean dependsOnMore(Problem problem) {
+    private static boolean needsPodDetails(Problem problem) {
         return !problem.cause().is(Cause.Kind.SERVICE)
                 && (WorkloadFixes.needsCommand(problem)
                         || (problem.id().equals(Failed.ID) && !problem.log().isEmpty()) // it may name a Service
@@ -56,7 +57,8 @@ public record EntryFixes(Collector sources, @Nullable LogSource logs) {
                         || problem.id().equals(ProbeFailed.ID));
     }
 
-    private Optional<Problem> ofPod(ObjectRef pod, Problem problem) throws InterruptedException {
+    /** Runs {@code explain} for the pod, and returns its version of this problem. Prefers the same termination. */
+    private Optional<Problem> explainedProblem(ObjectRef pod, Problem problem) throws InterruptedException {
         Target target = new Target(pod.namespace(), "pod", pod.name());
         try {
             Snapshot snapshot = sources.collect(target, new Collector.Extras(logs, "", null));
@@ -70,7 +72,7 @@ public record EntryFixes(Collector sources, @Nullable LogSource logs) {
         }
     }
 
-    /** A value for one pod could lower that of its workload. */
+    /** Removes the values from a fix that raises a resource. A value for one pod could lower that of its workload. */
     private static Problem withoutValues(Problem problem) {
         return problem.raise()
                 .map(raise -> problem.with(raise.with(List.of(), Raise.Source.NONE)))

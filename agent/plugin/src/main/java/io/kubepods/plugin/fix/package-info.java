@@ -1,4 +1,7 @@
-/** Fits the values of fixes to the workload. */
+/**
+ * Adapts the fix for one pod to its workload, and adds commands. A <em>raise</em> is a fix that sets a higher request
+ * or limit. An <em>edit</em> is a change of one field, with its new value.
+ */
 @NullMarked
 package io.kubepods.plugin.fix;
 
