@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The text of {@code explain}.
+ * Prints {@code explain} for a pod, a workload or a Service.
  *
  * @param container "" for all
  */
@@ -45,7 +45,7 @@ public record ExplanationText(
         Terminal terminal, Destination destination, boolean isWide, int columns, String container, Instant now) {
     private static final int MAX_PODS = 5;
 
-    /** "No problem found" would read like the verdict on the whole workload. */
+    /** The text for a healthy pod after a problem. "No problem found" would read like the verdict on the workload. */
     private static final String ELSEWHERE = "Nothing found here. The problem is the one above.";
 
     public void print(Explanation explanation) {
@@ -54,11 +54,11 @@ public record ExplanationText(
             terminal.heading(
                     "The likely cause is the Service " + needed.service().path() + ", which it needs:");
             terminal.line("");
-            printOwn(needed.explanation(), true);
+            printOwn(needed.explanation(), /* isCause= */ true);
             terminal.heading("What follows from it:");
             terminal.line("");
         }
-        printOwn(explanation, false);
+        printOwn(explanation, /* isCause= */ false);
         if (explanation.problems().isEmpty()
                 && explanation.pods().stream()
                         .allMatch(pod -> pod.diagnosis().first().isEmpty() && !pod.hasOpenAlert())) {
@@ -66,6 +66,7 @@ public record ExplanationText(
         }
     }
 
+    /** Prints the rollout, the workload's problems and the pods. Problems that follow from the pods come after them. */
     private void printOwn(Explanation explanation, boolean isCause) {
         ProblemText text = new ProblemText(columns, now, List.of());
         // Without agents, the last line says for all pods what is not checked.
@@ -78,27 +79,31 @@ public record ExplanationText(
             text.wrapped("", rollout.sentence()).forEach(terminal::heading);
             terminal.line("");
         }
-        boolean isConsequence = pods.stream().anyMatch(pod -> !pod.problems().isEmpty())
+        boolean followsFromPods = pods.stream().anyMatch(pod -> !pod.problems().isEmpty())
                 && explanation.problems().stream().allMatch(each -> PluginCatalogue.has(each, Trait.FOLLOWS_PODS));
-        if (!isConsequence && (!explanation.problems().isEmpty() || (pods.isEmpty() && !isCause))) {
+        if (!followsFromPods && (!explanation.problems().isEmpty() || (pods.isEmpty() && !isCause))) {
             terminal.problems(ofWorkload(text, explanation), explanation.problems());
         }
         boolean hasProblem = !explanation.problems().isEmpty()
                 || pods.stream().anyMatch(pod -> !pod.problems().isEmpty());
         if (isWide || pods.stream().map(Replica::pod).distinct().count() <= 1) {
-            boolean isAfterProblem = !isConsequence && !explanation.problems().isEmpty();
+            boolean isAfterProblem = !followsFromPods && !explanation.problems().isEmpty();
             for (Replica pod : pods.stream()
                     .sorted(Comparator.comparing(Replica::isDeleted))
                     .toList()) {
-                pod(pod, isAfterProblem);
+                printPod(pod, isAfterProblem);
                 isAfterProblem |= !pod.problems().isEmpty();
             }
         } else {
-            replicas(pods, hasProblem);
+            printGroups(pods, hasProblem);
         }
-        if (isConsequence && !explanation.problems().isEmpty()) {
+        if (followsFromPods && !explanation.problems().isEmpty()) {
             terminal.problems(ofWorkload(text, explanation), explanation.problems());
         }
+        printNotes(explanation, text);
+    }
+
+    private void printNotes(Explanation explanation, ProblemText text) {
         for (Problem note : explanation.notes()) {
             text.wrapped(
                             "Note: ",
@@ -121,11 +126,11 @@ public record ExplanationText(
                 : List.of();
     }
 
-    private void pod(Replica pod, boolean isAfterProblem) {
+    private void printPod(Replica pod, boolean isAfterProblem) {
         terminal.heading(
                 "Pod " + pod.podPath() + (pod.node().isEmpty() ? "" : " on node " + pod.node()) + ": " + status(pod));
         terminal.line("");
-        verdict(pod, isAfterProblem);
+        printVerdict(pod, isAfterProblem);
         PodReport report = pod.report();
         if (report != null && !report.hasEnded()) {
             List<String> lines = new ArrayList<>(isWide ? SpecText.of(report) : List.of());
@@ -139,7 +144,10 @@ public record ExplanationText(
         }
     }
 
-    /** The agent knows only the pod's values. Its block could lower those of the template, or change the ratio that an autoscaler keeps. */
+    /**
+     * Returns the lines with the agent's recommended resources, unless the pod differs from its template. The agent
+     * knows only the pod's values. Its advice could lower the template's, or change the ratio that an autoscaler keeps.
+     */
     private List<String> block(Replica pod, PodReport.Recommended advice) {
         boolean differs = Stream.concat(pod.problems().stream(), pod.notes().stream())
                 .anyMatch(each -> each.id().equals(TemplateDifference.DIFFERS_FROM_TEMPLATE.id())
@@ -152,7 +160,7 @@ public record ExplanationText(
                 "  Run: " + destination.plugin("advise", pod.pod(), "-n", pod.namespace()));
     }
 
-    private void verdict(Replica pod, boolean isAfterProblem) {
+    private void printVerdict(Replica pod, boolean isAfterProblem) {
         // The last lines say once why Events are missing.
         List<String> notChecked = pod.notChecked().stream()
                 .filter(each -> !each.equals(Events.UNREAD))
@@ -168,7 +176,7 @@ public record ExplanationText(
                 diagnosis.first());
     }
 
-    /** Events can change the agent's verdict. Its reason for a missing alert is then left out. */
+    /** Returns the open alerts. Others count only if the pod still has their problem, which Events can overrule. */
     private List<AlertReport> alerts(Replica pod) {
         return pod.alerts().stream()
                 .filter(each -> container.isEmpty() || each.container() == null || container.equals(each.container()))
@@ -183,7 +191,8 @@ public record ExplanationText(
         return pod.status() + (pod.restarts() == 0 ? "" : ", " + count(pod.restarts(), "restart"));
     }
 
-    private void replicas(List<Replica> pods, boolean hasProblem) {
+    /** Groups pods with the same problems, the worst first, and prints one example of each group. */
+    private void printGroups(List<Replica> pods, boolean hasProblem) {
         List<Replica> worstFirst = pods.stream()
                 .sorted(Comparator.comparingInt(
                                 (Replica pod) -> -pod.diagnosis().severity())
@@ -194,7 +203,7 @@ public record ExplanationText(
                 .flatMap(ExplanationText::byLoggedCause)
                 .toList();
         for (List<Replica> same : groups) {
-            Replica first = Collections.max(same, Comparator.comparingInt(ExplanationText::detail));
+            Replica first = Collections.max(same, Comparator.comparingInt(ExplanationText::detailScore));
             List<String> states = same.stream().map(Replica::status).distinct().toList();
             terminal.heading(same.size() + " of " + count(pods.size(), "pod") + " (" + String.join(", ", states) + "): "
                     + ClusterText.names(same.stream().map(Replica::pod).toList(), MAX_PODS));
@@ -203,13 +212,13 @@ public record ExplanationText(
                         + ": " + status(first));
             }
             terminal.line("");
-            verdict(first, hasProblem);
+            printVerdict(first, hasProblem);
         }
         Replica worst = worstFirst.getFirst();
         terminal.line("Details: " + destination.plugin("explain", worst.pod(), "-n", worst.namespace()));
     }
 
-    /** If all logs that were read agree, the other pods probably have the same cause. */
+    /** Splits a group by the causes in its logs. If all read logs agree, the other pods probably agree too. */
     private static Stream<List<Replica>> byLoggedCause(List<Replica> pods) {
         long causes = pods.stream()
                 .map(ExplanationText::loggedCauses)
@@ -227,8 +236,8 @@ public record ExplanationText(
                 .collect(Collectors.toSet());
     }
 
-    /** Only a few pods have their log, and only those of the newest revision have its changes. */
-    private static int detail(Replica pod) {
+    /** Rates a pod as an example. Only a few pods have their log, and only the newest revision's have its changes. */
+    private static int detailScore(Replica pod) {
         boolean hasChanges =
                 pod.problems().stream().anyMatch(each -> !each.changed().isEmpty());
         boolean hasLog =
@@ -236,7 +245,7 @@ public record ExplanationText(
         return (hasChanges ? 4 : 0) + (hasLog ? 2 : 0) + (pod.hasOpenAlert() ? 1 : 0);
     }
 
-    /** Such a problem comes and goes in a crash loop. */
+    /** True for "not ready" or "terminated" beside another termination. These come and go in a crash loop. */
     private static boolean isPhaseOfLoop(Problem problem, Replica pod) {
         return (problem.id().equals(NotReady.ID) || problem.id().equals(Terminated.ID))
                 && pod.problems().stream()
@@ -245,7 +254,7 @@ public record ExplanationText(
                                 && Objects.equals(end.container(), problem.container()));
     }
 
-    /** A pod that was not checked must not be counted among the healthy ones. */
+    /** Returns the key that groups pods. A pod that was not checked must not be counted among the healthy ones. */
     private static Object kindOfVerdict(Replica pod) {
         if (pod.diagnosis().first().isEmpty()) {
             return Arrays.asList(

@@ -18,7 +18,7 @@ public record KustomizeText(Terminal terminal) {
             .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES)
             .build();
 
-    /** @param gaps the lines about nodes that did not answer */
+    /** Prints the component. The notes and the gaps, which name nodes without an answer, also go to stderr. */
     public void print(WorkloadAdvice.Report report, List<String> gaps) {
         List<String> remarks = new ArrayList<>(report.coverage().notes());
         remarks.addAll(gaps);
@@ -31,14 +31,14 @@ public record KustomizeText(Terminal terminal) {
         terminal.line(report.workloads().stream().anyMatch(KustomizeText::hasPatch) ? "patches:" : "patches: []");
         report.workloads().stream()
                 .sorted(Comparator.comparing(WorkloadText::name)) // a stable order keeps the differences in git small
-                .forEach(this::workload);
+                .forEach(this::printWorkload);
     }
 
     private static boolean hasPatch(WorkloadAdvice workload) {
         return workload.patch() != null && !workload.patch().isEmpty();
     }
 
-    private void workload(WorkloadAdvice workload) {
+    private void printWorkload(WorkloadAdvice workload) {
         List<String> reasons = reasons(workload);
         if (reasons.isEmpty() && !hasPatch(workload)) {
             return;
@@ -52,7 +52,7 @@ public record KustomizeText(Terminal terminal) {
             comment("  Unchanged since an earlier run.");
         }
         if (hasPatch(workload)) {
-            patch(workload, Objects.requireNonNull(workload.patch()));
+            printPatch(workload, Objects.requireNonNull(workload.patch()));
         }
     }
 
@@ -73,10 +73,10 @@ public record KustomizeText(Terminal terminal) {
     }
 
     /**
-     * A patch with a target does not fail if the overlay lacks the workload. The target's name and namespace are regular expressions. A base often has no namespace yet, which
-     * counts as default.
+     * Prints a patch with a target, which does not fail if the overlay lacks the workload. The target's name and
+     * namespace are regular expressions. A base often has no namespace yet, which counts as default.
      */
-    private void patch(WorkloadAdvice workload, JsonNode patch) {
+    private void printPatch(WorkloadAdvice workload, JsonNode patch) {
         terminal.line("- target:");
         terminal.line("    kind: " + workload.kind());
         terminal.line("    name: " + quoted(workload.name().replace(".", "[.]")));
@@ -89,7 +89,7 @@ public record KustomizeText(Terminal terminal) {
         return JsonMapper.shared().writeValueAsString(text);
     }
 
-    /** YAML forbids these two characters even in a comment. */
+    /** Prints a comment. Replaces U+FFFE and U+FFFF, which YAML forbids even there. */
     private void comment(String text) {
         terminal.line("# " + text.replaceAll("[\\x{FFFE}\\x{FFFF}]", "?"));
     }

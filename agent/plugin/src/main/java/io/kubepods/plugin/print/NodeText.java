@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The first lines of {@code explain node/NAME}. */
+/** Formats the summary of a node, with which {@code explain node/NAME} begins. */
 final class NodeText {
     private static final int MAX_INCIDENTS = 5;
 
@@ -48,17 +48,17 @@ final class NodeText {
         }
         List<List<Incidents.Incident>> kinds = ClusterText.groups(node.incidents(), ClusterText::kind);
         add.accept("Last hour", "known kills and evictions: " + node.incidents().size());
-        kinds.stream().limit(MAX_INCIDENTS).forEach(same -> add.accept("", incidents(same, text.now())));
+        kinds.stream().limit(MAX_INCIDENTS).forEach(group -> add.accept("", incidents(group, text.now())));
         lines.add("");
         return lines;
     }
 
-    /** Incidents with a cause on the node are alike for any pod. */
-    private static String incidents(List<Incidents.Incident> same, Instant now) {
-        Incidents.Incident last = same.getFirst();
-        long pods = same.stream().map(Incidents.Incident::podPath).distinct().count();
+    /** Returns one line for a group of incidents. If the cause is on the node, the group may have several pods. */
+    private static String incidents(List<Incidents.Incident> group, Instant now) {
+        Incidents.Incident last = group.getFirst();
+        long pods = group.stream().map(Incidents.Incident::podPath).distinct().count();
         Problem problem = last.problems().getFirst().toBuilder()
-                .count(pods == 1 ? same.size() : 1)
+                .count(pods == 1 ? group.size() : 1)
                 .build();
         return (pods == 1 ? "" : pods + " pods, the last being ") + last.podPath() + ": "
                 + ProblemLine.title(problem, now);

@@ -32,7 +32,7 @@ public record OverviewText(
     private static final String LABEL = "  %-11s";
     private static final int MAX_COLUMNS = 100;
 
-    /** Leaves room for the first and last lines on a screen of 50. */
+    /** The lines for the entries. They leave room for the first and last lines on a screen of 50. */
     private static final int LINES_OF_ENTRIES = 44;
 
     private static final int MAX_ENTRIES = 10;
@@ -72,7 +72,7 @@ public record OverviewText(
         new ClusterText(terminal, isWide).coverage(overview.coverage());
     }
 
-    /** An alert about a crowded node gets its whole sentence, because no entry has its culprit's value. */
+    /** Lists the open alerts. For one node, its own alert gets its sentence, as no entry has the culprit's value. */
     private List<String> alerts(Overview overview, ProblemText text) {
         List<String> lines = new ArrayList<>();
         List<String> names = new ArrayList<>();
@@ -91,16 +91,19 @@ public record OverviewText(
         return lines;
     }
 
+    /** Prints the entries in full as long as the lines last, and the others in short. Then names the next command. */
     private void entries(List<Overview.Entry> all, ProblemText text, int lines) {
         List<Overview.Entry> shown = all.subList(0, isWide ? all.size() : Math.min(all.size(), MAX_ENTRIES));
-        int spare = lines
+        int spareLines = lines
                 - shown.stream()
-                        .mapToInt(each -> 1 + lines(each, text, false).size())
+                        .mapToInt(each ->
+                                1 + lines(each, text, /* isComplete= */ false).size())
                         .sum();
         for (Overview.Entry entry : shown) {
-            spare -= lines(entry, text, true).size() - lines(entry, text, false).size();
+            spareLines -= lines(entry, text, /* isComplete= */ true).size()
+                    - lines(entry, text, /* isComplete= */ false).size();
             terminal.line("");
-            terminal.problems(lines(entry, text, isWide || spare >= 0), List.of(entry.problem()));
+            terminal.problems(lines(entry, text, isWide || spareLines >= 0), List.of(entry.problem()));
         }
         terminal.line(shown.size() == all.size() ? "" : "… and " + (all.size() - shown.size()) + " more (-o wide)");
         ObjectRef subject = all.getFirst().subject();
@@ -113,6 +116,7 @@ public record OverviewText(
                         : destination.plugin("explain", shortName(first), "-n", first.namespace())));
     }
 
+    /** Formats an entry. The short form has at most one line of evidence or log, and no suspicion. */
     private List<String> lines(Overview.Entry entry, ProblemText text, boolean isComplete) {
         Problem problem = entry.problem();
         List<String> lines = new ArrayList<>(text.wrapped("", "  ", title(entry, text.now())));
@@ -132,7 +136,6 @@ public record OverviewText(
                     problem.resource() == null
                             ? problem.log()
                             : List.of()); // a log rarely explains a lack of CPU or memory
-
             add.accept("Suspicion", Stream.ofNullable(problem.suspicion()).toList());
         } else if (problem.id().equals(Failed.ID) && !problem.log().isEmpty()) {
             add.accept("Log", List.of(Excerpt.headline(problem.log())));
@@ -157,14 +160,14 @@ public record OverviewText(
 
     private String title(Overview.Entry entry, Instant now) {
         Problem problem = entry.problem();
-        boolean isOwn = !entry.subject().equals(problem.cause().object())
+        boolean isOwnProblem = !entry.subject().equals(problem.cause().object())
                 && !entry.subject().kind().equals("Node");
         String state = entry.isOutage() && selection.node().isEmpty() ? " (outage)" : "";
-        if (!isOwn && problem.cause().is(Cause.Kind.SERVICE)) {
+        if (!isOwnProblem && problem.cause().is(Cause.Kind.SERVICE)) {
             return name(entry.subject()) + state + ": reaches no ready pod, so "
                     + entry.example().name() + " fails";
         }
-        if (!isOwn) {
+        if (!isOwnProblem) {
             String example = entry.example().isPod()
                     ? HumanUnits.count(entry.pods(), "pod") + ", such as "
                             + entry.example().name() + ": "

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 public final class Terminal {
     public record Size(int rows, int columns) {}
 
-    private static final Size USUAL = new Size(24, 100);
+    private static final Size DEFAULT_SIZE = new Size(24, 100);
 
     public final PrintStream out;
     public final boolean isTerminal;
@@ -103,7 +103,7 @@ public final class Terminal {
         out.print("\033[H\033[J");
     }
 
-    /** Pads all columns but the last. */
+    /** Returns the rows as lines with aligned columns. */
     static List<String> table(List<List<String>> rows) {
         StringBuilder format = new StringBuilder();
         for (int i = 0; !rows.isEmpty() && i < rows.getFirst().size() - 1; i++) {
@@ -122,6 +122,7 @@ public final class Terminal {
                 .toList();
     }
 
+    /** Returns the size that stty reports; unlimited if the output is no terminal. */
     public Size size() throws InterruptedException {
         if (!isTerminal) {
             return new Size(Integer.MAX_VALUE, TopText.UNLIMITED);
@@ -135,9 +136,9 @@ public final class Terminal {
                     .matcher(new String(stty.getInputStream().readAllBytes(), UTF_8));
             return stty.waitFor() == 0 && size.find()
                     ? new Size(Integer.parseInt(size.group(1)), Integer.parseInt(size.group(2)))
-                    : USUAL;
+                    : DEFAULT_SIZE;
         } catch (IOException _) {
-            return USUAL; // Windows has no stty
+            return DEFAULT_SIZE; // Windows has no stty
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The text of {@code advise}.
+ * Prints the text of {@code advise}.
  *
  * @param showsAll false to show only what should change
  */
@@ -22,7 +22,7 @@ public record WorkloadText(Terminal terminal, Destination destination, boolean s
         List<WorkloadAdvice> all = report.workloads();
         all.stream()
                 .filter(each -> showsAll || each.containers().stream().anyMatch(this::isShown))
-                .forEach(this::workload);
+                .forEach(this::printWorkload);
         long unobserved = all.stream()
                 .filter(each -> each.risk() == 0
                         && each.containers().stream().allMatch(container -> container.observedMinutes() == 0))
@@ -47,7 +47,7 @@ public record WorkloadText(Terminal terminal, Destination destination, boolean s
                         + destination.plugin("advise", name(first), "-n", first.namespace())));
     }
 
-    /** What a patch cannot say. */
+    /** Returns what {@code -o patch} cannot say: why the patch is empty, the notes, and the blocked values. */
     public static Stream<String> remarks(WorkloadAdvice workload) {
         boolean isObserved = workload.containers().stream().anyMatch(each -> each.observedMinutes() > 0);
         Stream<String> empty = Stream.ofNullable(workload.patch())
@@ -63,7 +63,7 @@ public record WorkloadText(Terminal terminal, Destination destination, boolean s
                                 .map(each -> name(container) + ", " + each.setting() + ": " + reason(each) + ".")));
     }
 
-    private void workload(WorkloadAdvice workload) {
+    private void printWorkload(WorkloadAdvice workload) {
         terminal.heading(workload.namespace() + "/" + name(workload) + ", " + count(workload.pods(), "pod")
                 + effect(workload.freedCores(), HumanUnits.cores(Math.abs(workload.freedCores())) + " CPU")
                 + effect((double) workload.freedBytes(), HumanUnits.bytes(Math.abs(workload.freedBytes()))));
@@ -99,7 +99,10 @@ public record WorkloadText(Terminal terminal, Destination destination, boolean s
     }
 
     private static String effect(double freed, String amount) {
-        return freed == 0 ? "" : freed > 0 ? ", frees " + amount : ", needs " + amount + " more";
+        if (freed == 0) {
+            return "";
+        }
+        return freed > 0 ? ", frees " + amount : ", needs " + amount + " more";
     }
 
     public static String name(WorkloadAdvice workload) {
