@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The text of a kmsg record, which is printable ASCII; all other bytes and the backslash are written as {@code \xHH}. The text is
- * searched before it is unescaped, so that a name with a line end or other special bytes cannot mislead the search.
+ * Helps to parse the text of a kmsg record. That text is printable ASCII; all other bytes and the backslash are written
+ * as {@code \xHH}. It is searched before it is unescaped, so that special bytes in a name cannot mislead.
  */
 final class EscapedText {
     /** Matches the name of a process: at most 15 bytes, which is TASK_COMM_LEN without the final zero. */
@@ -17,7 +17,7 @@ final class EscapedText {
     /** Matches a pid. The highest is 4,194,304 (PID_MAX_LIMIT). */
     static final String PID = "[1-9]\\d{0,8}";
 
-    /** Matches a size. Without a limit the kernel prints 9007199254740988kB, which is no size. */
+    /** Matches a size. It does not match 9007199254740988kB, which the kernel prints if there is no limit. */
     static final String KILOBYTES = "(\\d{1,15})kB";
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\x(\\p{XDigit}{2})");

@@ -18,7 +18,7 @@ import io.kubepods.linux.cgroup.Value;
  * <p>The text is escaped: see {@link EscapedText}. The object is reused for all records.
  */
 final class KmsgRecord {
-    /** Levels per facility. The kernel has facility 0, which user space cannot use. */
+    /** The number of log levels in each facility. The kernel has facility 0, which user space cannot use. */
     private static final int LEVELS = 8;
 
     private byte[] bytes = {};
@@ -27,20 +27,21 @@ final class KmsgRecord {
     private long timestampUsec;
     private boolean isFragment;
 
-    private int from;
-    private int to;
+    private int textStart;
+    private int textEnd;
 
     /** Parses the first {@code length} bytes and keeps a reference to them. Returns false if they are no complete record. */
     boolean parse(byte[] record, int length) {
         bytes = record;
-        from = 0;
-        to = 0;
-        int end = InterfaceFile.endOfLine(record, 0, length);
-        int priorityEnd = InterfaceFile.indexOf(',', record, 0, end);
-        int sequenceEnd = InterfaceFile.indexOf(',', record, priorityEnd + 1, end);
-        int timestampEnd = InterfaceFile.indexOf(',', record, sequenceEnd + 1, end);
-        int headerEnd = InterfaceFile.indexOf(';', record, timestampEnd + 1, end);
-        if (end == length || headerEnd >= end || headerEnd == timestampEnd + 1) {
+        textStart = 0;
+        textEnd = 0;
+        int lineEnd = InterfaceFile.endOfLine(record, 0, length);
+        int priorityEnd = InterfaceFile.indexOf(',', record, 0, lineEnd);
+        int sequenceEnd = InterfaceFile.indexOf(',', record, priorityEnd + 1, lineEnd);
+        int timestampEnd = InterfaceFile.indexOf(',', record, sequenceEnd + 1, lineEnd);
+        int headerEnd = InterfaceFile.indexOf(';', record, timestampEnd + 1, lineEnd);
+        boolean hasWholeHeader = headerEnd < lineEnd && headerEnd != timestampEnd + 1;
+        if (lineEnd == length || !hasWholeHeader) { // a complete record has a newline
             return false;
         }
         priority = Value.parse(record, 0, priorityEnd);
@@ -50,8 +51,8 @@ final class KmsgRecord {
         if (priority < 0 || sequence < 0 || timestampUsec < 0) {
             return false;
         }
-        from = headerEnd + 1;
-        to = end;
+        textStart = headerEnd + 1;
+        textEnd = lineEnd;
         return true;
     }
 
@@ -59,7 +60,7 @@ final class KmsgRecord {
         return priority;
     }
 
-    /** Counts the records since boot. */
+    /** Returns the record's sequence number, which counts the records since boot. */
     long sequence() {
         return sequence;
     }
@@ -81,12 +82,12 @@ final class KmsgRecord {
 
     /** Returns true if the text contains the word. Allocates nothing. */
     boolean contains(String word) {
-        for (int at = from; at + word.length() <= to; at++) {
-            int same = 0;
-            while (same < word.length() && bytes[at + same] == word.charAt(same)) {
-                same++;
+        for (int at = textStart; at + word.length() <= textEnd; at++) {
+            int matchedChars = 0;
+            while (matchedChars < word.length() && bytes[at + matchedChars] == word.charAt(matchedChars)) {
+                matchedChars++;
             }
-            if (same == word.length()) {
+            if (matchedChars == word.length()) {
                 return true;
             }
         }
@@ -95,6 +96,6 @@ final class KmsgRecord {
 
     /** Returns the text, without the newline. */
     String text() {
-        return new String(bytes, from, to - from, ISO_8859_1);
+        return new String(bytes, textStart, textEnd - textStart, ISO_8859_1);
     }
 }

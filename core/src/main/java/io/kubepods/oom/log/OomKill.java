@@ -40,14 +40,14 @@ public record OomKill(
         @Nullable String oomMemcg,
         @Nullable String taskMemcg,
         @Nullable OomMemory memory) {
-    /** With vm.oom_kill_allocating_task, the kernel adds the name of this setting. */
+    /** Matches the line of a killed process. With vm.oom_kill_allocating_task, the line names that setting. */
     private static final Pattern LINE =
             Pattern.compile("(Memory cgroup out|Out) of memory(?: \\(oom_kill_allocating_task\\))?"
                     + ": Killed process (" + EscapedText.PID + ") \\((.*)\\) total-vm:(.*)");
 
     /** Why the process was killed. */
     public enum Role {
-        /** The kernel chose it. */
+        /** The kernel chose this process. */
         VICTIM,
         /**
          * Killed together with the victim, because of memory.oom.group. This follows from the order of lines. If the kernel
@@ -90,28 +90,28 @@ public record OomKill(
                 line.group(1).equals("Out") ? Scope.NODE : Scope.CGROUP,
                 Integer.parseInt(line.group(2)),
                 EscapedText.unescaped(line.group(3)),
-                number(numbers, " UID:([^ ,]*)"),
-                number(numbers, " oom_score_adj:([^ ,]*)"),
-                bytes(numbers, " anon-rss:"),
-                bytes(numbers, " file-rss:"),
-                bytes(numbers, " shmem-rss:"),
-                null,
-                null,
-                null);
+                parseNumber(numbers, " UID:([^ ,]*)"),
+                parseNumber(numbers, " oom_score_adj:([^ ,]*)"),
+                parseBytes(numbers, " anon-rss:"),
+                parseBytes(numbers, " file-rss:"),
+                parseBytes(numbers, " shmem-rss:"),
+                /* oomMemcg= */ null,
+                /* taskMemcg= */ null,
+                /* memory= */ null);
     }
 
-    private static long bytes(String numbers, String key) {
-        long kilobytes = number(numbers, key + EscapedText.KILOBYTES);
+    private static long parseBytes(String numbers, String key) {
+        long kilobytes = parseNumber(numbers, key + EscapedText.KILOBYTES);
         return kilobytes == Value.ABSENT ? Value.ABSENT : kilobytes * 1_024;
     }
 
-    private static long number(String numbers, String regex) {
+    private static long parseNumber(String numbers, String regex) {
         Matcher number = Pattern.compile(regex).matcher(numbers);
         byte[] digits = number.find() ? number.group(1).getBytes(ISO_8859_1) : new byte[0];
         return Value.parse(digits, 0, digits.length);
     }
 
-    /** Returns the same kill with what the other lines of its report say. */
+    /** Returns a copy with the facts from the other lines of the kill's report. */
     OomKill with(
             long report, Role role, @Nullable String oomMemcg, @Nullable String taskMemcg, @Nullable OomMemory memory) {
         return new OomKill(
@@ -132,11 +132,11 @@ public record OomKill(
                 memory);
     }
 
-    /** The log of the next boot uses the same sequence numbers again. No kill is its first record. */
+    /** Returns a copy whose sequence numbers are 0, which no kill has. The next boot's log reuses the numbers. */
     public OomKill withoutPosition() {
         return new OomKill(
-                0,
-                0,
+                /* sequence= */ 0,
+                /* report= */ 0,
                 timestampUsec,
                 role,
                 scope,

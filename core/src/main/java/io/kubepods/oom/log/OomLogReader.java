@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by the thread that holds the sampler's lock.
  */
 public final class OomLogReader {
-    /** For the constructor: processes all records. */
+    /** The position before the log's first record. A reader that starts here processes all records. */
     public static final long FROM_THE_BEGINNING = -1;
 
-    /** A report has about 100 records; that of a node's OOM has one for each process. A log of 1 MiB has about 10,000. */
+    /** As many as a log of 1 MiB has. A report has about 100 records; that of a node's OOM has one per process. */
     static final int MAX_RECORDS_PER_READ = 10_000;
 
     private static final String FILE = "kmsg";
 
-    /** A report without a kill in this many records has none. */
+    /** The most records between the start of a report and its kill. A later kill belongs to another report. */
     private static final long MAX_REPORT_RECORDS = 10_000;
 
     /**
@@ -57,8 +57,8 @@ public final class OomLogReader {
     private static final Pattern NO_PROCESS =
             Pattern.compile("(Memory cgroup out|Out) of memory and no killable processes");
 
-    /** All lines about a kill contain this, except parts of {@link #GROUP}. */
-    private static final String KILL = "ill";
+    /** Text that all lines about a kill contain, except parts of {@link #GROUP}. It is a cheap first filter. */
+    private static final String KILL_TEXT = "ill";
 
     private static final String GROUP_START = "Tasks in /";
 
@@ -67,46 +67,46 @@ public final class OomLogReader {
             Pattern.compile("Tasks in (/.*) are going to be killed due to memory.oom.group set");
 
     private final KernelLog log;
-    private final long after;
-    private final Consumer<OomKill> kills;
-    private Consumer<TalosKill> talosKills = _ -> {};
+    private final long startAfter;
+    private final Consumer<OomKill> listener;
+    private Consumer<TalosKill> talosListener = _ -> {};
     private final ErrorCounts readErrors;
     private final ErrorCounts malformed;
     private final byte[] buffer = new byte[KernelLog.LONGEST_RECORD];
     private final KmsgRecord record = new KmsgRecord();
-    private long records;
+    private long recordsRead;
 
-    private long expected = NONE;
-    private long lost;
+    private long nextSequence = NONE;
+    private long lostRecords;
     private long timestampUsec;
 
     /** The sequence number of the current report's first record; NONE between two reports. */
-    private long report = NONE;
+    private long reportSequence = NONE;
 
     /** Memory usage of the cgroup whose limit was hit, by name; see {@link OomMemory}. */
     private final Map<String, Long> memory = new HashMap<>();
 
-    private final SplitLine line = new SplitLine();
+    private final SplitLine splitLine = new SplitLine();
     private boolean hasSummary;
     private @Nullable SummaryLine summary;
     /** What ran out of memory; null before the report's first kill. */
     private @Nullable Scope scope;
 
-    private final Set<Integer> killed = new HashSet<>();
-    private @Nullable String group;
-    private long killedAtUsec;
-    /** The last kill, which is not yet passed on. */
-    private @Nullable OomKill held;
+    private final Set<Integer> killedPids = new HashSet<>();
+    private @Nullable String groupPath; // the cgroup that this report kills as a whole
+    private long lastKillUsec;
+    /** The last kill, until it is passed on to the listener. */
+    private @Nullable OomKill heldKill;
 
     /**
-     * @param after passes on only kills in records after this one, of the same boot. Earlier records are parsed too, because a report
-     *     may have started there.
+     * Creates a reader that passes on only the kills after the sequence number {@code startAfter}, of the same boot.
+     * Earlier records are parsed too, because a report may have started there.
      */
     public OomLogReader(
-            KernelLog log, long after, Consumer<OomKill> kills, ErrorCounts readErrors, ErrorCounts malformed) {
+            KernelLog log, long startAfter, Consumer<OomKill> listener, ErrorCounts readErrors, ErrorCounts malformed) {
         this.log = log;
-        this.after = after;
-        this.kills = kills;
+        this.startAfter = startAfter;
+        this.listener = listener;
         this.readErrors = readErrors;
         this.malformed = malformed;
     }
@@ -129,7 +129,7 @@ public final class OomLogReader {
         for (int i = 0; i < MAX_RECORDS_PER_READ; i++) {
             int length = log.next(buffer);
             if (length >= 0) {
-                records++;
+                recordsRead++;
                 if (record.parse(buffer, length)) {
                     accept(record);
                 } else {
@@ -146,19 +146,19 @@ public final class OomLogReader {
         return false;
     }
 
-    /** @param listener gets all such lines, also those that an earlier reader has seen */
-    public void onTalosKill(Consumer<TalosKill> listener) {
-        talosKills = listener;
+    /** Sets the listener for kills by Talos. It gets all of them, also those that an earlier reader has seen. */
+    public void onTalosKill(Consumer<TalosKill> newListener) {
+        talosListener = newListener;
     }
 
     /** Returns the number of records read, whether written by the kernel or not. */
     long records() {
-        return records;
+        return recordsRead;
     }
 
     /** Returns the number of records that were overwritten or skipped, by the gaps in the sequence numbers. */
     public long lost() {
-        return lost;
+        return lostRecords;
     }
 
     /** Returns the timestamp of the last record that was read. */
@@ -166,27 +166,28 @@ public final class OomLogReader {
         return timestampUsec;
     }
 
-    /** Returns the last processed record, after which another reader can continue in the same boot. */
+    /** Returns the sequence number of the last processed record. A reader in the same boot can continue after it. */
     public long position() {
-        if (held != null) {
-            return Math.max(after, held.sequence() - 1);
+        if (heldKill != null) {
+            return Math.max(startAfter, heldKill.sequence() - 1);
         }
-        return expected == NONE ? after : Math.max(after, expected - 1);
+        return nextSequence == NONE ? startAfter : Math.max(startAfter, nextSequence - 1);
     }
 
+    /** Processes the next record. A gap in the sequence numbers counts as lost records, and ends the report. */
     void accept(KmsgRecord next) {
         long sequence = next.sequence();
-        if (expected != NONE && sequence < expected) {
+        if (nextSequence != NONE && sequence < nextSequence) {
             return; // already read: the log was reopened
         }
-        if (expected == NONE) {
-            expected = after == FROM_THE_BEGINNING ? sequence : Math.min(sequence, after + 1);
+        if (nextSequence == NONE) {
+            nextSequence = startAfter == FROM_THE_BEGINNING ? sequence : Math.min(sequence, startAfter + 1);
         }
-        if (sequence > expected) {
-            lost += sequence - expected;
+        if (sequence > nextSequence) {
+            lostRecords += sequence - nextSequence;
             endReport();
         }
-        expected = sequence + 1;
+        nextSequence = sequence + 1;
         timestampUsec = next.timestampUsec();
         if (next.isFromKernel()) {
             parse(next);
@@ -194,26 +195,27 @@ public final class OomLogReader {
         }
         TalosKill kill = TalosKill.parse(next);
         if (kill != null) {
-            talosKills.accept(kill);
+            talosListener.accept(kill);
         }
     }
 
+    /** Updates the current report with one record that the kernel has written. */
     private void parse(KmsgRecord next) {
         if (next.isFragment()) {
             // The kernel prints a kill's line in one call. A fragment that looks like one is part of a cgroup's name.
-            if (line.append(next)) {
+            if (splitLine.append(next)) {
                 parseSplitLine(next);
             }
             return;
         }
-        boolean mayBeMemory = isOpen(next.sequence());
-        if (!mayBeMemory && !next.contains(KILL) && !next.contains(GROUP_START)) {
+        boolean mayBeMemoryLine = reportAwaitsKill(next.sequence());
+        if (!mayBeMemoryLine && !next.contains(KILL_TEXT) && !next.contains(GROUP_START)) {
             return;
         }
         String text = next.text();
         OomKill kill = OomKill.parse(next, text);
         if (kill != null) {
-            killed(kill);
+            addKill(kill);
         } else if (INVOKED.matcher(text).lookingAt()) {
             endReport();
             startReport(next.sequence());
@@ -222,84 +224,92 @@ public final class OomLogReader {
         } else if (text.startsWith(SummaryLine.BEGIN)) {
             startSummary(next);
         } else if (text.startsWith(GROUP_START)) {
-            line.start(next);
+            splitLine.start(next);
             parseSplitLine(next);
-        } else if (mayBeMemory) {
+        } else if (mayBeMemoryLine) {
             OomMemory.parse(text, memory);
         }
     }
 
+    /** Handles the start of the {@link SummaryLine}. Starts a new report unless the current one still lacks it. */
     private void startSummary(KmsgRecord next) {
         passOn();
-        if (hasSummary || !isOpen(next.sequence())) {
+        if (hasSummary || !reportAwaitsKill(next.sequence())) {
             startReport(next.sequence());
         }
         hasSummary = true;
-        line.start(next);
+        splitLine.start(next);
         parseSplitLine(next);
     }
 
     /** Parses the line if it is complete. Otherwise more fragments follow. */
     private void parseSplitLine(KmsgRecord last) {
-        Matcher killedGroup = GROUP.matcher(line.text());
-        SummaryLine complete = SummaryLine.parse(line.text());
+        Matcher killedGroup = GROUP.matcher(splitLine.text());
+        SummaryLine completeSummary = SummaryLine.parse(splitLine.text());
         if (killedGroup.matches()) {
-            line.clear();
-            groupKilled(EscapedText.unescaped(killedGroup.group(1)), last);
-        } else if (complete != null) {
-            line.clear();
-            summary = complete;
+            splitLine.clear();
+            startGroupKill(EscapedText.unescaped(killedGroup.group(1)), last);
+        } else if (completeSummary != null) {
+            splitLine.clear();
+            summary = completeSummary;
         }
     }
 
-    private void killed(OomKill kill) {
+    /** Handles a "Killed process" line. Passes on the previous kill, and holds this one with its report's facts. */
+    private void addKill(OomKill kill) {
         passOn();
-        boolean isInGroup = group != null
+        boolean isInGroup = groupPath != null
                 && (scope == null || scope == kill.scope())
-                && kill.timestampUsec() - killedAtUsec <= MAX_GROUP_PAUSE_USEC;
-        boolean isOfSummary = summary == null
+                && kill.timestampUsec() - lastKillUsec <= MAX_GROUP_PAUSE_USEC;
+        boolean fitsSummary = summary == null
                 || (summary.pid() == kill.pid() && (summary.oomMemcg() == null) == (kill.scope() == Scope.NODE));
-        if (!isInGroup && (!isOfSummary || !isOpen(kill.sequence()))) {
+        if (!isInGroup && (!fitsSummary || !reportAwaitsKill(kill.sequence()))) {
             startReport(kill.sequence());
         }
-        Role role = !isInGroup ? Role.VICTIM : killed.contains(kill.pid()) ? Role.AGAIN : Role.MEMBER;
-        String cgroup = isInGroup ? group : summary == null ? null : summary.taskMemcg();
-        held = kill.with(report, role, summary == null ? null : summary.oomMemcg(), cgroup, OomMemory.of(memory));
+        Role role = Role.VICTIM;
+        String taskMemcg = summary == null ? null : summary.taskMemcg();
+        if (isInGroup) {
+            role = killedPids.contains(kill.pid()) ? Role.AGAIN : Role.MEMBER;
+            taskMemcg = groupPath;
+        }
+        String oomMemcg = summary == null ? null : summary.oomMemcg();
+        heldKill = kill.with(reportSequence, role, oomMemcg, taskMemcg, OomMemory.of(memory));
         scope = kill.scope();
-        killed.add(kill.pid());
-        killedAtUsec = kill.timestampUsec();
-        line.clear();
+        killedPids.add(kill.pid());
+        lastKillUsec = kill.timestampUsec();
+        splitLine.clear();
     }
 
     /** Returns true if the current report has no kill yet and is not too long. */
-    private boolean isOpen(long sequence) {
-        return report != NONE && killed.isEmpty() && group == null && sequence - report <= MAX_REPORT_RECORDS;
+    private boolean reportAwaitsKill(long sequence) {
+        boolean hasNoKill = killedPids.isEmpty() && groupPath == null;
+        return reportSequence != NONE && hasNoKill && sequence - reportSequence <= MAX_REPORT_RECORDS;
     }
 
-    /** The line before was the victim's. If the victim exited by itself, there is only its summary. */
-    private void groupKilled(String path, KmsgRecord last) {
-        OomKill victim = held;
+    /** Handles the "Tasks in" line. It follows the victim's line, or its summary if the victim exited by itself. */
+    private void startGroupKill(String path, KmsgRecord last) {
+        OomKill victim = heldKill;
         if (victim != null && victim.role() == Role.MEMBER) {
-            // It did not belong to the previous group: its own report was suppressed.
+            // The victim was mistaken for a member of the previous group, because its own report was suppressed.
             startReport(victim.sequence());
             scope = victim.scope();
-            killed.add(victim.pid());
-        } else if (group != null || report == NONE || (killed.isEmpty() && !hasSummary)) {
+            killedPids.add(victim.pid());
+        } else if (groupPath != null || reportSequence == NONE || (killedPids.isEmpty() && !hasSummary)) {
             passOn();
             startReport(last.sequence()); // the victim's line was lost, or is already passed on
         }
         if (victim != null && (victim.role() == Role.MEMBER || victim.taskMemcg() == null)) {
-            held = victim.with(report, Role.VICTIM, null, path, OomMemory.of(memory));
+            heldKill = victim.with(reportSequence, Role.VICTIM, /* oomMemcg= */ null, path, OomMemory.of(memory));
         }
-        group = path;
-        killedAtUsec = last.timestampUsec();
+        groupPath = path;
+        lastKillUsec = last.timestampUsec();
     }
 
     void passOn() {
-        OomKill last = held;
-        held = null;
-        if (last != null && last.sequence() > after) {
-            kills.accept(last);
+        OomKill last = heldKill;
+        heldKill = null;
+        if (last != null && last.sequence() > startAfter) {
+            listener.accept(last);
         }
     }
 
@@ -309,13 +319,13 @@ public final class OomLogReader {
     }
 
     private void startReport(long sequence) {
-        report = sequence;
-        line.clear();
+        reportSequence = sequence;
+        splitLine.clear();
         memory.clear();
         hasSummary = false;
         summary = null;
         scope = null;
-        killed.clear();
-        group = null;
+        killedPids.clear();
+        groupPath = null;
     }
 }

@@ -40,7 +40,7 @@ public record OomMemory(
     private static final Pattern STAT =
             Pattern.compile("(?<=^|\\\\x0a)(anon|file|shmem|kernel|sock|file_dirty|file_writeback) (\\d{1,18})\\\\x0a");
 
-    /** The page cache without shmem; 0 if it is unknown. */
+    /** Returns the bytes of page cache without shmem; 0 if they are unknown. */
     public long cache() {
         return file < 0 ? 0 : Math.max(0, file - Math.max(0, shmem));
     }
@@ -50,7 +50,7 @@ public record OomMemory(
         return Math.min(cache(), (dirty == null ? 0 : dirty) + (writeback == null ? 0 : writeback));
     }
 
-    /** Adds the values in a line of a report by their names; ignores other lines. */
+    /** Adds the sizes in one line of a report to {@code values}, in bytes and by their names. Ignores other lines. */
     static void parse(String line, Map<String, Long> values) {
         Matcher usage = USAGE.matcher(line);
         if (usage.lookingAt()) {
@@ -68,7 +68,7 @@ public record OomMemory(
         }
     }
 
-    /** Returns null if there are no values. */
+    /** Returns the values that {@link #parse} has collected; null if there are none. */
     static @Nullable OomMemory of(Map<String, Long> values) {
         return values.isEmpty()
                 ? null

@@ -6,13 +6,13 @@ package io.kubepods.oom.log;
  * between.
  */
 final class SplitLine {
-    /** The most records between two fragments. */
-    private static final int MAX_DISTANCE = 100;
+    /** The largest difference between the sequence numbers of two fragments of one line. */
+    private static final int MAX_DISTANCE_RECORDS = 100;
 
-    private static final int MAX_LENGTH = 4 * 1_024;
+    private static final int MAX_LINE_CHARS = 4 * 1_024;
 
     private String text = "";
-    private long sequence;
+    private long lastSequence;
 
     /** Returns the line as far as it is known; "" if there is none. */
     String text() {
@@ -20,19 +20,19 @@ final class SplitLine {
     }
 
     void start(KmsgRecord record) {
-        set(record.text(), record);
+        setUnlessTooLong(record.text(), record);
     }
 
-    /** Returns false if the fragment belongs to no line: none was started, it was too many records ago, or it is too long. */
+    /** Appends a fragment. Returns false if no line was started, or the line is too many records ago or too long. */
     boolean append(KmsgRecord fragment) {
-        boolean isPart = !text.isEmpty() && fragment.sequence() - sequence <= MAX_DISTANCE;
-        set(isPart ? text + fragment.text() : "", fragment);
+        boolean isPartOfLine = !text.isEmpty() && fragment.sequence() - lastSequence <= MAX_DISTANCE_RECORDS;
+        setUnlessTooLong(isPartOfLine ? text + fragment.text() : "", fragment);
         return !text.isEmpty();
     }
 
-    private void set(String line, KmsgRecord last) {
-        text = line.length() <= MAX_LENGTH ? line : "";
-        sequence = last.sequence();
+    private void setUnlessTooLong(String line, KmsgRecord last) {
+        text = line.length() <= MAX_LINE_CHARS ? line : "";
+        lastSequence = last.sequence();
     }
 
     void clear() {

@@ -24,20 +24,20 @@ import org.jspecify.annotations.Nullable;
  *       the process appear in another one.
  * </ul>
  *
- * @param oomMemcg null if it was not a cgroup's limit
+ * @param oomMemcg the path of the cgroup whose limit was hit; null if the OOM was not at a cgroup's limit
  */
 record SummaryLine(@Nullable String oomMemcg, String taskMemcg, int pid) {
     static final String BEGIN = "oom-kill:constraint=";
 
-    /** The first group is atomic, so that a later keyword is never tried. */
+    /** Matches the whole line. The first group is atomic, so that a later keyword is never tried. */
     private static final Pattern LINE =
             Pattern.compile(BEGIN + "(?>.*?,(oom_memcg|global_oom,task_memcg)=(?=/))(.*?),task=" + EscapedText.COMMAND
                     + ",pid=(" + EscapedText.PID + "),uid=-?\\d+");
 
-    /** The limit's cgroup, and the process's, which is the same or below. */
+    /** Matches two paths: the limit's cgroup, and the process's cgroup, which is equal to it or below it. */
     private static final Pattern PATHS = Pattern.compile("(/.*?),task_memcg=(\\1(?:/.*)?)");
 
-    /** Returns null for another line, or an incomplete one. */
+    /** Parses a summary line. Returns null if the text is another line, or is incomplete. */
     static @Nullable SummaryLine parse(String text) {
         Matcher line = LINE.matcher(text);
         if (!line.matches()) {

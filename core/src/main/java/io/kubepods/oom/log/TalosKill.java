@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The OOM handler of Talos 1.12 and later writes this line, and then kills the whole pod through cgroup.kill (reapCg of
- * internal/app/machined/pkg/controllers/runtime/oom.go). No counter of the kernel shows that.
+ * A pod's kill by the OOM handler of Talos 1.12 and later, which no counter of the kernel shows. The handler writes
+ * this line, and then uses cgroup.kill (reapCg of internal/app/machined/pkg/controllers/runtime/oom.go).
  *
  * <pre>
  * [talos] Sending SIGKILL to cgroup {"component": "controller-runtime", "controller": "runtime.OOMController", "cgroup": "/sys/fs/cgroup/kubepods/…"}
