@@ -8,11 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The last known memory settings of one cgroup. They are kept, because the cgroup is often removed before its kills are recorded. */
 final class CgroupLimits {
-    /** Only for a container. */
-    final InnerLimit inner = new InnerLimit();
-
-    /** Only for a pod. */
-    final UnattributedMemory unattributedMemory = new UnattributedMemory();
+    final InnerLimit inner = new InnerLimit(); // used only for a container
+    final UnattributedMemory unattributedMemory = new UnattributedMemory(); // used only for a pod
 
     private final Cgroup cgroup;
     private final @Nullable ContainerState container;
@@ -24,7 +21,7 @@ final class CgroupLimits {
         this.container = container;
     }
 
-    /** Takes the values of the last read. Keeps an earlier value if that read has none. */
+    /** Copies memory.max and memory.oom.group from the cgroup's last read. Keeps a value that this read lacks. */
     void takeLastRead() {
         long newMax = container == null
                 ? cgroup.sample().single(CgroupFile.MEMORY_MAX)

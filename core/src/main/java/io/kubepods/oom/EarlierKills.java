@@ -14,28 +14,25 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The OOM kills from before the first read of an agent without a saved state. They are no incidents, but they explain ends that a pod's status
- * still shows.
+ * Keeps the OOM kills from before the first read of an agent without a saved state. They are not counted as incidents,
+ * but they explain terminations that a pod's status still shows.
  */
 public final class EarlierKills {
     private static final int MAX_REPORTS = 128;
     private static final FairShare<Report> FAIR = FairShare.byNamespace(Report::podUid);
 
-    /** The last one of each container, the newest first. */
+    /** The kernel log's last report for each container, the newest first. */
     private final List<Report> reports = new ArrayList<>();
 
-    /** By the uid of a pod for its removed containers, and by the id of an existing container. */
+    /** The counters at the first read: by a pod's uid for its removed containers, or by an existing container's id. */
     private final Map<String, Counted> counted = new HashMap<>();
 
     private final LongFunction<Instant> timeOfLog;
 
-    /**
-     * @param events the least number of OOMs
-     * @param atContainer of all OOMs, those at the limit of a container, and {@code atPod} at that of the pod
-     */
+    /** The least number of OOMs that have killed, and how many of all OOMs hit a container's or the pod's limit. */
     private record Counted(long events, long atContainer, long atPod) {}
 
-    /** @param timeOfLog converts nanoseconds of the log's clock */
+    /** Creates an empty list. {@code timeOfLog} converts nanoseconds of the kernel log's clock to the wall clock. */
     EarlierKills(LongFunction<Instant> timeOfLog) {
         this.timeOfLog = timeOfLog;
     }
@@ -46,16 +43,16 @@ public final class EarlierKills {
         FAIR.trim(reports, MAX_REPORTS);
     }
 
-    /** Call after the first read of a cgroup. A container that still exists has survived all but group kills. */
-    void add(CgroupOomCounters first) {
-        if (first.pod == null) {
+    /** Keeps the OOMs in a cgroup's first read. An existing container has survived all kills except group kills. */
+    void add(CgroupOomCounters counters) {
+        if (counters.pod == null) {
             return;
         }
-        if (first.isParent() && first.kills.forgotten() > 0) {
-            long events = Math.max(1, first.groupKills.forgotten());
-            counted.put(first.pod.uid, new Counted(events, first.ooms.forgotten(), first.localOoms.current()));
-        } else if (!first.isParent() && first.groupKills.current() > 0) {
-            counted.put(first.owner.containerId(), new Counted(1, first.ooms.current(), 0));
+        if (counters.isParent() && counters.kills.forgotten() > 0) {
+            long events = Math.max(1, counters.groupKills.forgotten());
+            counted.put(counters.pod.uid, new Counted(events, counters.ooms.forgotten(), counters.localOoms.current()));
+        } else if (!counters.isParent() && counters.groupKills.current() > 0) {
+            counted.put(counters.owner.containerId(), new Counted(1, counters.ooms.current(), 0));
         }
     }
 
@@ -65,33 +62,32 @@ public final class EarlierKills {
         return ofPod == null ? 0 : ofPod.events;
     }
 
-    /** Returns the last kill that is known to have been in this instance of a container, which has ended at {@code end}. */
-    public @Nullable OomIncident in(Pod pod, String id, String name, Instant end) {
+    /** Returns the last kill that is known to have been in the container with this id; null if there is none. */
+    public @Nullable OomIncident in(Pod pod, String id, String name, Instant terminatedAt) {
         for (Report report : reports) {
             if (report.containerId().equals(id)) {
                 // The log's clock can be minutes off, but no container survives a group kill.
-                Instant logged = timeOfLog.apply(report.nanos());
-                Instant time = report.kills().size() > 1 || logged.isAfter(end) ? end : logged;
+                Instant loggedAt = timeOfLog.apply(report.nanos());
+                Instant time = report.kills().size() > 1 || loggedAt.isAfter(terminatedAt) ? terminatedAt : loggedAt;
                 OomLimit limit = OomLimit.ofLog(report.victim(), pod.info().spec(), name);
                 return incident(pod, id, name, time, limit, report.victim());
             }
         }
-        Counted own = counted.get(id);
-        return own == null ? null : incident(pod, id, name, end, limit(own, pod, name), null);
+        Counted ofContainer = counted.get(id);
+        return ofContainer == null ? null : incidentByCounts(ofContainer, pod, id, name, terminatedAt);
     }
 
-    /** Returns a kill of {@link #ofRemoved}, for an instance that must have had one of them. */
-    public @Nullable OomIncident assign(Pod pod, String id, String name, Instant end) {
+    /** Returns a kill of {@link #ofRemoved}, or null if there is none. Call for a container that must have had one. */
+    public @Nullable OomIncident assign(Pod pod, String id, String name, Instant terminatedAt) {
         Counted ofPod = counted.get(pod.uid());
-        return ofPod == null ? null : incident(pod, id, name, end, limit(ofPod, pod, name), null);
+        return ofPod == null ? null : incidentByCounts(ofPod, pod, id, name, terminatedAt);
     }
 
-    private static OomLimit limit(Counted counts, Pod pod, String name) {
-        return OomLimit.ofCounts(
-                counts.atContainer >= counts.events && counts.atPod == 0,
-                counts.atPod >= counts.events && counts.atContainer == 0,
-                pod.info().spec(),
-                name);
+    private static OomIncident incidentByCounts(Counted counts, Pod pod, String id, String name, Instant time) {
+        boolean isAtContainer = counts.atContainer >= counts.events && counts.atPod == 0;
+        boolean isAtPod = counts.atPod >= counts.events && counts.atContainer == 0;
+        OomLimit limit = OomLimit.ofCounts(isAtContainer, isAtPod, pod.info().spec(), name);
+        return incident(pod, id, name, time, limit, /* victim= */ null);
     }
 
     private static OomIncident incident(
@@ -104,10 +100,10 @@ public final class EarlierKills {
                 name,
                 id,
                 limit.cause(),
-                Value.ABSENT,
+                /* kills= */ Value.ABSENT,
                 limit.bytes(),
                 limit.source(),
-                Value.ABSENT,
+                /* unattributedBytes= */ Value.ABSENT,
                 victim);
     }
 }

@@ -1,8 +1,9 @@
 package io.kubepods.oom;
 
 /**
- * Finds how many incidents have caused a cgroup's new kills. oom_kill counts processes. In a group kill the kernel counts the first victim
- * twice, and the incident in oom_group_kill (mm/oom_kill.c, oom_kill_process, Linux 6.12).
+ * Computes how many incidents (OOMs) have caused a cgroup's new kills. oom_kill counts processes. In a group kill the
+ * kernel counts the first victim twice, and the OOM in oom_group_kill (mm/oom_kill.c, oom_kill_process, Linux 6.12).
+ * For example, 2 kills with 1 group kill are one incident. If memory.oom.group is 0, then 2 kills are two incidents.
  */
 final class IncidentCount {
     private IncidentCount() {}
@@ -25,7 +26,7 @@ final class IncidentCount {
         return isRestOfRecordedIncident ? 0 : newKills;
     }
 
-    /** True if each of the last OOMs has killed one process, so that no more kills belong to it. */
+    /** True if each OOM in this cgroup is taken to kill one process, so that no more kills of it will follow. */
     static boolean killsSingleProcesses(CgroupOomCounters counters) {
         return counters.firstRead.isEvaluated() && (counters.limits.oomGroup() == 0 || InnerLimit.wasHit(counters));
     }
@@ -41,7 +42,7 @@ final class IncidentCount {
                 && !counters.ooms.hasRisenRecently();
     }
 
-    /** True since Linux 5.17. A removed cgroup may never have been read, but a parent has. */
+    /** True if memory.events has oom_group_kill (since Linux 5.17). For a cgroup never read, the parent decides. */
     private static boolean kernelCountsGroupKills(CgroupOomCounters counters) {
         if (!counters.kills.wasEverRead() && counters.parent != null) {
             return kernelCountsGroupKills(counters.parent);

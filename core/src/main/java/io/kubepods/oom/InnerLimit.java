@@ -10,19 +10,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the cgroup inside a container whose limit has caused an OOM, for when the kernel log does not name it: its memory.events.local has
- * counted all new OOM events.
+ * Finds the cgroup inside a container whose limit has caused an OOM, in case the kernel log does not name it. It is the
+ * cgroup whose memory.events.local has counted all new OOM events.
  */
 final class InnerLimit {
-    /** OOM events at each cgroup's own limit by the last search, by cgroup id. */
-    private Map<Long, Long> counted = Map.of();
+    /** The OOM events at each inner cgroup's own limit at the last search, by cgroup id. */
+    private Map<Long, Long> oomsByCgroupId = Map.of();
 
     private boolean hasSearched;
-    private int searchedAtAge = -1;
+    private int searchedAtAgeTicks = -1;
     private Found latest = Found.NOTHING;
     private Found previous = Found.NOTHING;
 
-    /** @param path of the cgroup with this limit, below the container's; "" if none was found */
+    /** A limit, and the path of its cgroup below the container's. The path is "" if no limit was found. */
     record Found(long bytes, String path) {
         static final Found NOTHING = new Found(Value.ABSENT, "");
     }
@@ -42,30 +42,30 @@ final class InnerLimit {
 
     /** Returns the limit that was found before this tick, because kills are recorded one tick after they were read. */
     Found found(CgroupOomCounters container) {
-        return searchedAtAge == container.age() ? previous : latest;
+        return searchedAtAgeTicks == container.ageTicks() ? previous : latest;
     }
 
     /**
-     * Call if there are {@link #newOoms}.
+     * Searches for the limit that was hit, and keeps it for {@link #found}. Call if there are {@link #newOoms}.
      *
-     * @param cgroups those inside the container that have OOM events; null if they are unknown
+     * @param cgroups the cgroups inside the container that have OOM events; null if they are unknown
      */
     void search(CgroupOomCounters container, @Nullable List<Cgroup> cgroups) {
-        searchedAtAge = container.age();
+        searchedAtAgeTicks = container.ageTicks();
         previous = latest;
         latest = Found.NOTHING;
-        Map<Long, Long> counts = new HashMap<>();
+        Map<Long, Long> currentOoms = new HashMap<>();
         for (Cgroup cgroup : cgroups == null ? List.<Cgroup>of() : cgroups) {
             long ooms = cgroup.sample().memoryEventsLocal(MemoryEvents.OOM);
-            counts.put(cgroup.id(), ooms);
+            currentOoms.put(cgroup.id(), ooms);
             // Before the first search, all earlier events may have been in this cgroup.
-            long before = counted.getOrDefault(cgroup.id(), hasSearched ? 0 : container.ooms.previous());
-            if (ooms - before >= newOoms(container)) {
+            long oomsBefore = oomsByCgroupId.getOrDefault(cgroup.id(), hasSearched ? 0 : container.ooms.previous());
+            if (ooms - oomsBefore >= newOoms(container)) {
                 String path = cgroup.path().substring(container.cgroup.path().length() + 1);
                 latest = new Found(cgroup.sample().single(CgroupFile.MEMORY_MAX), path);
             }
         }
-        counted = counts;
+        oomsByCgroupId = currentOoms;
         hasSearched = cgroups != null;
     }
 }

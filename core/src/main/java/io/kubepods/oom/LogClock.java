@@ -5,28 +5,28 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Converts the timestamps of the kernel log. They come from local_clock() (kernel/printk/printk.c, Linux 6.12), which no system call returns.
- * It starts with CLOCK_MONOTONIC, but NTP does not correct it, so the two can be minutes apart after some months. Each record corrects the
- * offset, because it was written after the previous read of the log, and before this one.
+ * Converts the timestamps of the kernel log to CLOCK_MONOTONIC. They come from local_clock() (kernel/printk/printk.c,
+ * Linux 6.12), which no system call returns. That clock starts with CLOCK_MONOTONIC, but NTP does not correct it, so
+ * the two can be minutes apart after some months. Each new record corrects the offset, because it was written between
+ * two reads. For example, the log is read at 9,000 s and 9,060 s. A new record stamped 7,000 s is dated 9,000 s.
  */
 final class LogClock {
-    private final LongSupplier monotonic;
-    private long offsetNanos;
-    private long readAt;
+    private final LongSupplier monotonic; // System.nanoTime(), the same for all agents of one boot
+    private long offsetNanos; // CLOCK_MONOTONIC minus the log's clock
+    private long readAtNanos;
     private boolean hasRead;
 
-    /** @param monotonic {@link System#nanoTime()}, which is CLOCK_MONOTONIC, and the same for all agents of one boot */
     LogClock(LongSupplier monotonic) {
         this.monotonic = monotonic;
     }
 
-    /** Returns the monotonic time of a new record, in nanoseconds. */
+    /** Returns the monotonic time of a new record in nanoseconds, and corrects the offset by that record. */
     long align(long timestampUsec) {
         long now = monotonic.getAsLong();
-        long age = Math.max(0, now - (timestampUsec * 1_000 + offsetNanos));
-        long writtenAt = now - (hasRead ? Math.min(age, sinceRead(now)) : age);
-        offsetNanos = writtenAt - timestampUsec * 1_000;
-        return writtenAt;
+        long ageNanos = Math.max(0, now - (timestampUsec * 1_000 + offsetNanos));
+        long writtenAtNanos = now - (hasRead ? Math.min(ageNanos, sinceRead(now)) : ageNanos);
+        offsetNanos = writtenAtNanos - timestampUsec * 1_000;
+        return writtenAtNanos;
     }
 
     /** Returns the monotonic time of an old record, in nanoseconds. */
@@ -34,17 +34,18 @@ final class LogClock {
         return timestampUsec * 1_000 + offsetNanos;
     }
 
-    /** Call when all records that existed at this time were read. */
+    /** Notes that all records that existed at this monotonic time were read. */
     void readUntil(long nanos) {
-        readAt = nanos;
+        readAtNanos = nanos;
         hasRead = true;
     }
 
     /** Returns the nanoseconds since this agent or the previous one last read the log; 0 if that is not known. */
     long sinceRead(long now) {
-        return hasRead ? Math.max(0, now - readAt) : 0;
+        return hasRead ? Math.max(0, now - readAtNanos) : 0;
     }
 
+    /** Converts a monotonic time to the wall clock, whose current time is {@code nowMillis}. */
     Instant toInstant(long nanos, long nowMillis) {
         return Instant.ofEpochMilli(nowMillis)
                 .minusNanos(monotonic.getAsLong() - nanos)
@@ -52,7 +53,7 @@ final class LogClock {
     }
 
     OomState.Clock save() {
-        return saveAsOf(readAt);
+        return saveAsOf(readAtNanos);
     }
 
     OomState.Clock saveAsOf(long nanos) {

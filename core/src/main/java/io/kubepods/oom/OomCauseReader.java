@@ -15,8 +15,8 @@ import java.util.List;
  */
 public final class OomCauseReader {
     /**
-     * A runtime usually sets a container's limits shortly after it has created the cgroup, so they are read in the first three ticks.
-     * Later writes are reported by inotify.
+     * The number of ticks in which a new cgroup's limits are read. A runtime usually sets them shortly after it has
+     * created the cgroup. Later writes are reported by inotify.
      */
     private static final int TICKS_WITH_LIMIT_READS = 3;
 
@@ -33,22 +33,22 @@ public final class OomCauseReader {
         nested = new NestedCgroups(directories, reader);
     }
 
-    /** Expects that this tick has read memory.events already, parents before children. */
+    /** Updates all counters, and records the kills. The tick must have read memory.events, parents first. */
     public void tick(long now) {
         List<CgroupOomCounters> all = ledger.beginTick();
         for (int i = all.size() - 1; i >= 0; i--) { // children first
             CgroupOomCounters counters = all.get(i);
             counters.update(ledger.tickNumber());
             if (!counters.isRemoved()) {
-                readCause(counters, now);
+                readFilesForCause(counters, now);
             }
         }
         ledger.endTick(now);
     }
 
-    private void readCause(CgroupOomCounters counters, long now) {
+    private void readFilesForCause(CgroupOomCounters counters, long now) {
         // Writing memory.max can kill before the write returns; inotify reports the change only afterwards.
-        if (counters.kills.isRising() || counters.age() <= TICKS_WITH_LIMIT_READS) {
+        if (counters.kills.isRising() || counters.ageTicks() <= TICKS_WITH_LIMIT_READS) {
             readLimits(counters, now);
         }
         if (counters.ooms.isRising()) {
@@ -59,7 +59,7 @@ public final class OomCauseReader {
         readUnattributedMemory(counters, now);
     }
 
-    /** A process in a container, such as Docker or systemd, may have created cgroups with their own limits. */
+    /** Searches for the limit that was hit inside a container. Docker or systemd may have created cgroups there. */
     private void searchInnerLimit(CgroupOomCounters counters, long now) {
         ContainerState container = counters.owner.container();
         if (container != null && InnerLimit.newOoms(counters) > 0) {
@@ -67,7 +67,7 @@ public final class OomCauseReader {
         }
     }
 
-    /** Files that earlier containers have left in a memory volume may have filled a pod's limit. */
+    /** Measures the files that earlier containers have left in memory volumes. They may have filled the pod's limit. */
     private void readUnattributedMemory(CgroupOomCounters counters, long now) {
         if (counters.isPod() && UnattributedMemory.isNeeded(counters)) {
             readMemoryStats(counters, now);
@@ -75,7 +75,7 @@ public final class OomCauseReader {
         }
     }
 
-    /** With crun, a container has an inner cgroup with its processes and the same limits. Both are read. */
+    /** Reads memory.max and memory.oom.group. With crun, the inner cgroup with the processes has them too. */
     private void readLimits(CgroupOomCounters counters, long now) {
         reader.readAlways(counters.cgroup, CgroupFile.oomLimits(), now);
         ContainerState container = counters.owner.container();

@@ -13,7 +13,7 @@ enum OomEvent {
     /** A limit was hit, and reclaim has failed. */
     OOM(MemoryEvents.OOM);
 
-    /** Unlike {@code values()}, this allocates nothing. */
+    /** All constants. Unlike a call of {@code values()}, reading this array allocates nothing. */
     static final OomEvent[] ALL = values();
 
     private final MemoryEvents key;

@@ -39,7 +39,7 @@ public record OomIncident(
     /** The start of {@link #limitSource} for the limit of a container. State files have these words. */
     public static final String OWN_LIMIT = "its limits.memory";
 
-    /** The kernel rounds a limit down to whole pages, of up to 64Ki. */
+    /** The largest page size, in bytes. The kernel rounds a limit down to whole pages. */
     public static final int LARGEST_PAGE = 64 << 10;
 
     /** Returns true if the API had named the pod, and the container if one is known. */
@@ -52,13 +52,14 @@ public record OomIncident(
         return !containerId.isEmpty() && container.equals(CgroupName.shortId(containerId));
     }
 
-    public OomIncident named(Pod named) {
-        String name = hasIdForName() ? named.nameOf(containerId) : null;
+    /** Returns a copy with the pod's names, and with the container's name instead of its id if the pod knows it. */
+    public OomIncident named(Pod fromApi) {
+        String name = hasIdForName() ? fromApi.nameOf(containerId) : null;
         return new OomIncident(
                 time,
-                named.namespace(),
-                named.name(),
-                named.uid(),
+                fromApi.namespace(),
+                fromApi.name(),
+                fromApi.uid(),
                 name == null ? container : name,
                 containerId,
                 cause,
@@ -70,52 +71,33 @@ public record OomIncident(
     }
 
     public OomIncident withContainer(String name) {
-        return new OomIncident(
-                time,
-                namespace,
-                pod,
-                podUid,
-                name,
-                containerId,
-                cause,
-                kills,
-                limitBytes,
-                limitSource,
-                unattributedBytes,
-                victim);
+        return copyWith(name, limitBytes, victim);
     }
 
-    /** For a container whose limit no agent has read. */
+    /** Returns a copy with this limit. Use it for a container whose limit no agent has read. */
     public OomIncident withLimit(long bytes) {
-        return new OomIncident(
-                time,
-                namespace,
-                pod,
-                podUid,
-                container,
-                containerId,
-                cause,
-                kills,
-                bytes,
-                limitSource,
-                unattributedBytes,
-                victim);
+        return copyWith(container, bytes, victim);
     }
 
+    /** Returns a copy without the victim's position in the kernel log, which is valid for only one boot. */
     public OomIncident afterReboot() {
+        return copyWith(container, limitBytes, victim == null ? null : victim.withoutPosition());
+    }
+
+    private OomIncident copyWith(String newContainer, long newLimitBytes, @Nullable OomKill newVictim) {
         return new OomIncident(
                 time,
                 namespace,
                 pod,
                 podUid,
-                container,
+                newContainer,
                 containerId,
                 cause,
                 kills,
-                limitBytes,
+                newLimitBytes,
                 limitSource,
                 unattributedBytes,
-                victim == null ? null : victim.withoutPosition());
+                newVictim);
     }
 
     /** The {@code limitSource} of a kill at the container's limit, if the pod's limit is as low. */

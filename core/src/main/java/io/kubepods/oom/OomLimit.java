@@ -15,7 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limit that caused an OOM. {@link #of} decides which one it was.
+ * The limit that caused an OOM. {@link #of} decides which one it was. A <i>level</i> is the role of the cgroup with
+ * that limit, such as container or pod. The level gives the cause.
  *
  * @param bytes see {@link OomIncident#limitBytes}
  * @param source see {@link OomIncident#limitSource}
@@ -24,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 record OomLimit(OomCause cause, long bytes, String source, long unattributedBytes) {
 
     /**
-     * The kernel log names the cgroup whose limit was hit. Without the log, it is the lowest cgroup whose memory.events.local has
-     * counted an {@code oom}: the kernel counts it only there, and nowhere if the node ran out of memory (mm/memcontrol.c,
-     * mem_cgroup_oom).
+     * Returns the limit that has caused a container's new kills. The kernel log names the cgroup whose limit was hit.
+     * Without the log, it is the lowest cgroup whose memory.events.local has counted an {@code oom}: the kernel counts
+     * it only there, and nowhere if the node ran out of memory (mm/memcontrol.c, mem_cgroup_oom).
      *
      * @param container where processes were killed
      * @param report null without the log
@@ -36,8 +37,23 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         OomKill victim = report == null ? null : report.victim();
         Role level = victim == null ? null : levelInLog(victim);
         OomCause cause = cause(container, level == null ? levelByCounters(container, afterRestart) : level);
-        PodSpec spec = container.pod == null ? PodSpec.NONE : container.pod.spec();
-        long bytes = switch (cause) {
+        long bytes = bytesInCgroup(container, cause);
+        String source = sourceOf(container, cause);
+        String pathInLog = cause == OomCause.INNER_LIMIT && victim != null ? pathInContainer(container, victim) : "";
+        if (!pathInLog.isEmpty() && !pathInLog.equals(source)) { // the log overrules the search of inner cgroups
+            bytes = Value.ABSENT;
+            source = pathInLog;
+        }
+        boolean needsBytesFromLog = !Value.isNumber(bytes) && cause != OomCause.NODE && cause != OomCause.UNKNOWN;
+        if (needsBytesFromLog) {
+            OomMemory memory = victim == null ? null : victim.memory();
+            bytes = memory == null ? Value.ABSENT : memory.limit();
+        }
+        return new OomLimit(cause, bytes, source, unattributedMemory(container, cause));
+    }
+
+    private static long bytesInCgroup(CgroupOomCounters container, OomCause cause) {
+        return switch (cause) {
             case INNER_LIMIT -> container.limits.inner.found(container).bytes();
             case CONTAINER_LIMIT -> container.limits.memoryMax();
             case POD_LIMIT -> limitAbove(container, Role.POD);
@@ -45,7 +61,11 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
             case NODE_ALLOCATABLE -> limitAbove(container, Role.KUBEPODS);
             case NODE, UNKNOWN -> Value.ABSENT;
         };
-        String source = switch (cause) {
+    }
+
+    private static String sourceOf(CgroupOomCounters container, OomCause cause) {
+        PodSpec spec = container.pod == null ? PodSpec.NONE : container.pod.spec();
+        return switch (cause) {
             case INNER_LIMIT -> container.limits.inner.found(container).path();
             case CONTAINER_LIMIT ->
                 isPodsLimitAsLow(container, spec)
@@ -54,28 +74,16 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
             case POD_LIMIT -> PodMemoryLimit.of(spec).setting();
             default -> "";
         };
-        String inLog = cause == OomCause.INNER_LIMIT && victim != null ? pathInContainer(container, victim) : "";
-        if (!inLog.isEmpty() && !inLog.equals(source)) {
-            bytes = Value.ABSENT;
-            source = inLog;
-        }
-        boolean isLoggedLimit = !Value.isNumber(bytes) && cause != OomCause.NODE && cause != OomCause.UNKNOWN;
-        if (isLoggedLimit) {
-            bytes = victim == null || victim.memory() == null
-                    ? Value.ABSENT
-                    : victim.memory().limit();
-        }
-        return new OomLimit(cause, bytes, source, unattributedMemory(container, cause));
     }
 
-    /** For a kill of which only the log is left. */
+    /** Returns the limit of a kill in the container {@code name}, if only the kernel log is left of the kill. */
     static OomLimit ofLog(OomKill victim, PodSpec spec, String name) {
         Role level = Objects.requireNonNullElse(levelInLog(victim), Role.UNKNOWN);
         OomMemory memory = victim.memory();
         return ofSpec(level, memory == null || level == Role.OUTSIDE ? Value.ABSENT : memory.limit(), spec, name);
     }
 
-    /** For a kill of which only counters are left. The limit may have been changed since. */
+    /** Returns the limit of a kill of which only counters are left. Its size is unknown, as it may have changed. */
     static OomLimit ofCounts(boolean isAtContainer, boolean isAtPod, PodSpec spec, String name) {
         Role above = isAtPod ? Role.POD : Role.UNKNOWN;
         return ofSpec(isAtContainer ? Role.CONTAINER : above, Value.ABSENT, spec, name);
@@ -99,12 +107,12 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         return cause(level, hasOwnLimit, fillsPod);
     }
 
+    /** Maps a level to its cause. {@code fillsPod} is true if this container alone has used the pod's limit. */
     private static OomCause cause(Role level, boolean hasOwnLimit, boolean fillsPod) {
         return switch (level) {
             case NESTED -> OomCause.INNER_LIMIT;
             case CONTAINER, INNER -> hasOwnLimit ? OomCause.CONTAINER_LIMIT : OomCause.POD_LIMIT;
-            // The sandbox is charged to the pod too, so the pod's limit is hit first even if its only container has the
-            // same limit.
+            // The sandbox is charged to the pod too. So the pod's limit is hit before its only container's equal limit.
             case POD -> hasOwnLimit && fillsPod ? OomCause.CONTAINER_LIMIT : OomCause.POD_LIMIT;
             case QOS -> OomCause.QOS_LIMIT;
             case KUBEPODS -> OomCause.NODE_ALLOCATABLE;
@@ -113,7 +121,7 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         };
     }
 
-    /** Returns null if the kernel has suppressed the line with the cgroup. */
+    /** Returns the level that the kernel log names; null if the kernel has suppressed the line with the cgroup. */
     private static @Nullable Role levelInLog(OomKill victim) {
         if (victim.scope() == Scope.NODE) {
             return Role.OUTSIDE;
@@ -122,32 +130,34 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
         return cgroup == null ? null : CgroupName.ofPath(cgroup).role();
     }
 
+    /** Returns the lowest level with a recent OOM event: OUTSIDE if none has one, and UNKNOWN if that is unsure. */
     private static Role levelByCounters(CgroupOomCounters container, boolean afterRestart) {
-        Role lowest = container.pod != null && container.ooms.hasRisenRecently() ? Role.CONTAINER : Role.OUTSIDE;
-        int levels = lowest == Role.OUTSIDE ? 0 : 1;
-        for (CgroupOomCounters at = container.parent; at != null; at = at.parent) {
-            if (at.localOoms.hasRisenRecently() && !hasLaterOomAbove(at)) {
+        Role lowestLevel = container.pod != null && container.ooms.hasRisenRecently() ? Role.CONTAINER : Role.OUTSIDE;
+        int levelsWithOom = lowestLevel == Role.OUTSIDE ? 0 : 1;
+        for (CgroupOomCounters above = container.parent; above != null; above = above.parent) {
+            if (above.localOoms.hasRisenRecently() && !hasLaterOomAbove(above)) {
                 // An OOM at one level only kills below it, so the lowest level is the most certain.
-                lowest = levels == 0 ? at.cgroup.role() : lowest;
-                levels++;
+                lowestLevel = levelsWithOom == 0 ? above.cgroup.role() : lowestLevel;
+                levelsWithOom++;
             }
         }
         CgroupOomCounters pod = container.parent;
-        boolean isUnseen = levels == 0 && (pod == null || container.pod == null);
+        boolean isUnseen = levelsWithOom == 0 && (pod == null || container.pod == null);
         boolean wasPodRemovedUnread = pod != null && pod.isRemoved() && !pod.kills.wasEverRead();
-        if (isUnseen || (afterRestart && (levels > 1 || wasPodRemovedUnread))) {
+        if (isUnseen || (afterRestart && (levelsWithOom > 1 || wasPodRemovedUnread))) {
             return Role.UNKNOWN;
         }
-        return lowest == Role.CONTAINER && InnerLimit.wasHit(container) ? Role.NESTED : lowest;
+        return lowestLevel == Role.CONTAINER && InnerLimit.wasHit(container) ? Role.NESTED : lowestLevel;
     }
 
-    /** A QoS slice has many pods, so its earlier OOM has probably killed another one. */
+    /** True for a QoS slice whose parent has a later OOM. The slice's own OOM has probably killed another pod. */
     private static boolean hasLaterOomAbove(CgroupOomCounters slice) {
         return slice.cgroup.role() == Role.QOS
                 && slice.parent != null
                 && slice.parent.localOoms.ticksSinceRise() < slice.localOoms.ticksSinceRise();
     }
 
+    /** True if the pod runs no other container, and the container's limit is, or is taken to be, the pod's. */
     private static boolean isOnlyContainerWithPodsLimit(CgroupOomCounters container) {
         CgroupOomCounters pod = container.parent;
         if (pod == null || container.owner.name().isEmpty()) {
@@ -166,27 +176,28 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
                 return false;
             }
         }
-        // If a pod has a limit, the kubelet gives each container one. Here it was not read, or not yet written by the
-        // runtime.
+        // The kubelet gives each container of a limited pod a limit. A missing one was not read, or not written yet.
         return Value.isNumber(container.limits.memoryMax())
                 ? container.limits.memoryMax() == pod.limits.memoryMax()
                 : !hasMissedResize(pod);
     }
 
-    /** The kubelet can finish a resize, and leave the pod's cgroup at its old limit. New containers then have a higher one. */
+    /** True if the kubelet has finished a resize, but left the pod's cgroup at a lower limit than the spec has. */
     private static boolean hasMissedResize(CgroupOomCounters pod) {
+        // New containers then have a higher limit than their pod.
         PodSpec spec = pod.pod == null ? PodSpec.NONE : pod.pod.spec();
         return spec.resize() == Resize.DONE
                 && PodResources.of(spec).limits().memoryBytes() >= pod.limits.memoryMax() + OomIncident.LARGEST_PAGE;
     }
 
-    /** In a crash loop the container's next instance often runs before the API has named it. */
+    /** True if the running container may be the killed one's restart. In a crash loop, the API often names it late. */
     private static boolean mayBeNextInstance(CgroupOomCounters running, CgroupOomCounters killed) {
         return killed.isRemoved() && !running.owner.isNamed() && killed.pod != null && killed.pod.isNamed();
     }
 
-    /** A sandbox is only recognised by its process, which is read by a scrape. It has no limit, and is created before the containers. */
+    /** True for a known sandbox, and for the pod's oldest cgroup if that has no name and no limit. */
     private static boolean looksLikeSandbox(CgroupOomCounters child, CgroupOomCounters pod) {
+        // A sandbox is only recognised by its process, which is read by a scrape.
         return child.owner.isSandbox()
                 || (!child.owner.isNamed()
                         && child.limits.memoryMax() == Value.MAX
@@ -213,9 +224,9 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
 
     /** Returns memory.max of the pod or slice above. */
     private static long limitAbove(CgroupOomCounters container, Role role) {
-        for (CgroupOomCounters at = container.parent; at != null; at = at.parent) {
-            if (at.cgroup.role() == role) {
-                return at.limits.memoryMax();
+        for (CgroupOomCounters above = container.parent; above != null; above = above.parent) {
+            if (above.cgroup.role() == role) {
+                return above.limits.memoryMax();
             }
         }
         return Value.ABSENT;
@@ -225,7 +236,7 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
     private static String pathInContainer(CgroupOomCounters container, OomKill victim) {
         String path = victim.oomMemcg() == null ? "" : victim.oomMemcg();
         String id = container.owner.containerId();
-        int below = id.isEmpty() || !path.contains(id) ? -1 : path.indexOf('/', path.indexOf(id));
-        return below < 0 ? "" : path.substring(below + 1);
+        int slashIndex = id.isEmpty() || !path.contains(id) ? -1 : path.indexOf('/', path.indexOf(id));
+        return slashIndex < 0 ? "" : path.substring(slashIndex + 1);
     }
 }

@@ -5,12 +5,12 @@ import java.util.List;
 
 /** Keeps the incidents that the ledger has counted. */
 public interface OomRecords {
-    /** The incident may lack its names. */
+    /** Stores an incident, which may still lack the names of its pod and container. */
     void add(OomIncident incident);
 
-    /** The newest first. */
+    /** Returns the stored incidents, the newest first. */
     List<OomIncident> incidents();
 
-    /** Says whose incidents were dropped because there were too many. */
+    /** Returns the pods whose incidents were dropped because there were too many. */
     Gaps gaps();
 }

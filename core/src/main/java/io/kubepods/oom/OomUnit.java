@@ -18,7 +18,7 @@ enum OomUnit {
         return this == PROCESSES || container.resources().limits().hasMemory();
     }
 
-    /** Returns the label cause of such a series at 0. */
+    /** Returns the value of the label {@code cause} in a series at 0. */
     String causeOfZero() {
         return this == OOMS ? OomCause.CONTAINER_LIMIT.label() : "";
     }

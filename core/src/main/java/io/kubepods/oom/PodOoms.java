@@ -12,16 +12,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * OOM counts of one pod by container name. A pod continues the counts of an earlier one with the same name.
- */
+/** The OOM counts of one pod, by container name. A pod continues the counts of an earlier pod of its name. */
 final class PodOoms {
-    /** The API may name a removed container for 60 s. Then its counts go to the pod. */
+    /** How long the counts of a container wait for the API to name it. Then they go to the pod. */
     static final long NAMEABLE_NANOS = 60_000_000_000L;
 
     final String uid;
-    /** By the container's name. */
-    private Map<String, Counts> byName = new LinkedHashMap<>();
+    private Map<String, Counts> byContainer = new LinkedHashMap<>();
 
     /** Kills and OOM events that cannot be assigned to a container. */
     private Counts unattributed = new Counts();
@@ -35,18 +32,18 @@ final class PodOoms {
     /** The uid until the API has named the pod. */
     private String name;
 
-    /** Null until the API has shown it to this agent or to an earlier one. */
+    /** The pod in the API; null until the API has shown it to this agent or to an earlier one. */
     private @Nullable Pod fromApi;
 
     /** The number of tracked cgroups of the pod and its containers. A pod without cgroups is deleted. */
-    private int cgroups;
-    /** When the last of them was forgotten, in nanoseconds. */
-    private long deletedAt;
+    private int cgroupCount;
+    /** When the tracking of a cgroup last stopped. For a deleted pod, that is the time of its deletion. */
+    private long deletedAtNanos;
 
-    /** Kills in these counts that the counters of a returned cgroup have too. */
+    /** The kills that were already counted when the pod's cgroup returned. Its first read shows them again. */
     private long killsBeforeReturn;
 
-    /** @param until when the counts go to the pod if there is still no name, in nanoseconds */
+    /** The counts of a container without a name. They go to the pod at {@code until}, in nanoseconds. */
     private record Nameless(Counts counts, long until) {}
 
     PodOoms(String uid) {
@@ -71,20 +68,20 @@ final class PodOoms {
     }
 
     void cgroupAdded() {
-        cgroups++;
+        cgroupCount++;
     }
 
     void cgroupForgotten(long now) {
-        cgroups--;
-        deletedAt = now;
+        cgroupCount--;
+        deletedAtNanos = now;
     }
 
     boolean isDeleted() {
-        return cgroups == 0;
+        return cgroupCount == 0;
     }
 
     long nanosSinceDeletion(long now) {
-        return now - deletedAt;
+        return now - deletedAtNanos;
     }
 
     Workload workload() {
@@ -94,7 +91,7 @@ final class PodOoms {
     /** Adds the pod's own series, and one for each container name. They replace those of an earlier pod of this name, which has the same counts. */
     void addSeriesTo(Map<Counts, OomSeries> series) {
         series.put(unattributed, new OomSeries(namespace, name, workload(), "", unattributed));
-        byName.forEach((container, counts) ->
+        byContainer.forEach((container, counts) ->
                 series.put(counts, new OomSeries(namespace, name, workload(), container, counts)));
     }
 
@@ -103,28 +100,28 @@ final class PodOoms {
     }
 
     Counts container(String containerName) {
-        return byName.computeIfAbsent(containerName, _ -> new Counts());
+        return byContainer.computeIfAbsent(containerName, _ -> new Counts());
     }
 
     /** Looks up the pod's name and spec. Keeps the last ones if the API no longer knows the pod. */
-    void updateName(PodSource source, List<PodOoms> all) {
+    void updateName(PodSource source, List<PodOoms> allPods) {
         Pod found = source.find(uid);
         if (found != null) {
             fromApi = found;
-            setName(found.namespace(), found.name(), all);
+            setName(found.namespace(), found.name(), allPods);
         }
     }
 
-    /** Shares the counts with a pod of the same name, so that their series does not fall when the earlier pod is forgotten. */
-    private void setName(String newNamespace, String newName, List<PodOoms> all) {
+    /** Sets the name, and shares the counts with a pod of that name. Their series then outlives the earlier pod. */
+    private void setName(String newNamespace, String newName, List<PodOoms> allPods) {
         if (newNamespace.equals(namespace) && newName.equals(name)) {
             return;
         }
-        for (PodOoms other : all) {
+        for (PodOoms other : allPods) {
             if (other.namespace.equals(newNamespace) && other.name.equals(newName)) {
-                byName.forEach((container, counts) -> other.container(container).add(counts));
+                byContainer.forEach((container, counts) -> other.container(container).add(counts));
                 other.unattributed.add(unattributed);
-                byName = other.byName;
+                byContainer = other.byContainer;
                 unattributed = other.unattributed;
                 break;
             }
@@ -158,17 +155,17 @@ final class PodOoms {
                 });
     }
 
-    /** Call when the pod's cgroup is read again after it was taken for abandoned. */
+    /** Remembers the kills so far. Call when the agent reads the pod's cgroup again, after skipping it as abandoned. */
     void cgroupReturned() {
         killsBeforeReturn = Stream.of(
                         Stream.of(unattributed),
-                        byName.values().stream(),
+                        byContainer.values().stream(),
                         nameless.values().stream().map(Nameless::counts))
                 .flatMapToLong(counts -> counts.mapToLong(each -> Math.max(0, each.kills())))
                 .sum();
     }
 
-    /** Returns the part of the kills in a cgroup's first read that is not counted yet. */
+    /** Returns the kills of a first read without those counted before {@link #cgroupReturned}. Deducts each once. */
     long deductCounted(long kills) {
         long counted = Math.min(kills, killsBeforeReturn);
         killsBeforeReturn -= counted;
@@ -178,31 +175,31 @@ final class PodOoms {
     boolean isZero() {
         return unattributed.isZero()
                 && nameless.isEmpty()
-                && byName.values().stream().allMatch(Counts::isZero);
+                && byContainer.values().stream().allMatch(Counts::isZero);
     }
 
-    /** @param isFirst false if another pod with the same counts is saved already */
+    /** Returns the state to save. {@code isFirst} is false if a pod with the same counts is saved already. */
     OomState.Pod save(boolean isFirst) {
         Map<String, OomState.Counts> containers = new LinkedHashMap<>();
         if (isFirst) {
-            byName.forEach((container, counts) -> containers.put(container, counts.save()));
+            byContainer.forEach((container, counts) -> containers.put(container, counts.save()));
             containers.values().removeIf(OomState.Counts.NONE::equals);
         }
-        Map<String, OomState.Counts> left = new LinkedHashMap<>();
-        nameless.forEach((id, one) -> left.put(id, one.counts.save()));
+        Map<String, OomState.Counts> namelessCounts = new LinkedHashMap<>();
+        nameless.forEach((id, one) -> namelessCounts.put(id, one.counts.save()));
         return new OomState.Pod(
                 uid,
                 namespace,
                 name,
                 isFirst ? unattributed.save() : OomState.Counts.NONE,
                 containers,
-                left,
+                namelessCounts,
                 fromApi == null ? null : SavedPod.of(fromApi));
     }
 
-    void restore(OomState.Pod saved, long now, List<PodOoms> all) {
-        deletedAt = now; // unless the first tick finds its cgroups
-        setName(saved.namespace(), saved.name(), all);
+    void restore(OomState.Pod saved, long now, List<PodOoms> allPods) {
+        deletedAtNanos = now; // unless the first tick finds its cgroups
+        setName(saved.namespace(), saved.name(), allPods);
         if (saved.description() != null) {
             fromApi = saved.description().toPod(uid, namespace, name);
         }

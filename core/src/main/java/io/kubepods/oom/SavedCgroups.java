@@ -48,39 +48,39 @@ final class SavedCgroups {
 
     /** Adds cgroups that were removed while the agent was down, for their last kills. Call when all existing cgroups are known. */
     void addRemoved(TrackedCgroups cgroups) {
-        Map<Long, CgroupOomCounters> byId = new HashMap<>();
+        Map<Long, CgroupOomCounters> parentsById = new HashMap<>();
         cgroups.all().stream()
                 .filter(CgroupOomCounters::isParent)
-                .forEach(parent -> byId.put(parent.cgroup.id(), parent));
-        addRemovedPodsAndSlices(cgroups, byId);
-        addRemovedContainers(cgroups, byId);
+                .forEach(parent -> parentsById.put(parent.cgroup.id(), parent));
+        addRemovedPodsAndSlices(cgroups, parentsById);
+        addRemovedContainers(cgroups, parentsById);
         accounts.clear();
         pods = List.of();
     }
 
-    /** @param byId the parents; gets the removed ones too */
-    private void addRemovedPodsAndSlices(TrackedCgroups cgroups, Map<Long, CgroupOomCounters> byId) {
+    /** Adds the removed pods, and moves a removed slice's counts to its parent. Enters both in {@code parentsById}. */
+    private void addRemovedPodsAndSlices(TrackedCgroups cgroups, Map<Long, CgroupOomCounters> parentsById) {
         for (OomState.Account account : accounts.values()) {
-            CgroupOomCounters parent = byId.get(account.parent());
+            CgroupOomCounters parent = parentsById.get(account.parent());
             if (parent == null || isContainer(account)) {
                 continue;
             }
             if (!account.podUid().isEmpty()) {
                 CgroupOomCounters pod = cgroups.addRemoved(parent, "pod" + account.podUid(), account.id());
                 account.restore(pod);
-                byId.put(account.id(), pod);
-            } else { // a QoS slice, whose pods are counted in the slice above from now on
+                parentsById.put(account.id(), pod);
+            } else { // a QoS slice, whose pods the slice above takes over
                 parent.kills.addForgotten(account.goneKills());
                 parent.groupKills.addForgotten(account.goneGroupKills());
                 parent.ooms.addForgotten(account.goneOoms() + account.localOoms());
-                byId.put(account.id(), parent);
+                parentsById.put(account.id(), parent);
             }
         }
     }
 
-    private void addRemovedContainers(TrackedCgroups cgroups, Map<Long, CgroupOomCounters> byId) {
+    private void addRemovedContainers(TrackedCgroups cgroups, Map<Long, CgroupOomCounters> parentsById) {
         for (OomState.Account account : accounts.values()) {
-            CgroupOomCounters pod = byId.get(account.parent());
+            CgroupOomCounters pod = parentsById.get(account.parent());
             if (pod != null && isContainer(account)) {
                 account.restore(cgroups.addRemoved(pod, account.containerId(), account.id()));
             }

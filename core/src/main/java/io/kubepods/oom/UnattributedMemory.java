@@ -10,47 +10,49 @@ import java.util.List;
  * Memory of a pod that belongs to none of its containers: files in memory volumes that a deleted container has written. They stay charged to
  * the deleted cgroup, and the pod's {@code shmem} in memory.stat still includes them.
  *
- * <p>An object remembers how much it was when one pod last reached its limit.
+ * <p>For example, a pod with 300 MiB of shmem whose only container has 100 MiB has 200 MiB of such memory. An object
+ * remembers the amount at the time when one pod last reached its limit.
  */
 public final class UnattributedMemory {
-    /** A smaller part of the pod's limit does not change whose limit is hit. The kernel's own data takes a few MiB. */
+    /** Less than 1/8 of the pod's limit does not change whose limit is hit. The kernel's own data takes a few MiB. */
     private static final int PARTS_OF_LIMIT = 8;
 
-    /** When the pod's newest container was created. */
-    private long atStart = Value.ABSENT;
+    /** The amount when the pod's newest container was created. */
+    private long bytesAtStart = Value.ABSENT;
 
-    /** When the pod last reached its limit; {@link Value#ABSENT} if unknown, or if it has not. */
-    private long atOom = Value.ABSENT;
+    /** The amount when the pod last reached its limit; {@link Value#ABSENT} if it is unknown, or there was no OOM. */
+    private long bytesAtOom = Value.ABSENT;
 
-    /** Returns the bytes by the files that were read last; {@link Value#ABSENT} if memory.stat of the pod or a container is not known. */
+    /** Returns the pod's shmem minus its containers', as last read; {@link Value#ABSENT} if one of them is unknown. */
     public static long of(Cgroup pod) {
-        long left = files(pod);
+        long leftBytes = shmemBytes(pod);
         List<Cgroup> children = pod.children();
-        for (int i = 0; i < children.size() && left != Value.ABSENT; i++) {
+        for (int i = 0; i < children.size() && leftBytes != Value.ABSENT; i++) {
             Cgroup child = children.get(i);
             if (child.role() == CgroupName.Role.CONTAINER) {
-                long own = files(child);
-                left = own == Value.ABSENT ? Value.ABSENT : Math.max(0, left - own); // read at different moments
+                long ownBytes = shmemBytes(child);
+                // The difference can be negative, because the files are read at different moments.
+                leftBytes = ownBytes == Value.ABSENT ? Value.ABSENT : Math.max(0, leftBytes - ownBytes);
             }
         }
-        return left;
+        return leftBytes;
     }
 
-    /** Page cache of deleted containers stays charged too, but is reclaimed before an OOM. */
-    private static long files(Cgroup cgroup) {
+    /** Returns shmem. Other page cache of deleted containers stays charged too, but is reclaimed before an OOM. */
+    private static long shmemBytes(Cgroup cgroup) {
         return cgroup.sample().memoryStat(MemoryStat.SHMEM);
     }
 
-    /** Returns true if the pod reaches its limit clearly before its containers use as much. */
+    /** True if the bytes are at least 1/8 of the limit, so that the pod reaches it clearly before its containers do. */
     public static boolean isLarge(long bytes, long podLimit) {
         return Value.isNumber(bytes) && Value.isNumber(podLimit) && bytes >= podLimit / PARTS_OF_LIMIT;
     }
 
     long atOom() {
-        return atOom;
+        return bytesAtOom;
     }
 
-    /** True if a container was created in the pod, or the pod's limit was hit. */
+    /** True if {@link #update} is due: the pod has a limit, and has just hit it or got a new container. */
     static boolean isNeeded(CgroupOomCounters pod) {
         return Value.isNumber(pod.limits.memoryMax()) && (hasNewContainer(pod) || pod.localOoms.isRising());
     }
@@ -65,16 +67,17 @@ public final class UnattributedMemory {
     }
 
     /**
-     * Call after memory.stat of the pod and its containers was read. After a kill, the files of the killed container belong to no container
-     * either, and files may have been deleted since the container was created. The smaller value is therefore the one at the time of the OOM.
+     * Updates both amounts. Call after memory.stat of the pod and its containers was read. After a kill, the killed
+     * container's files belong to no container either, and files may have been deleted since that container was
+     * created. So the smaller of the two values is the one at the time of the OOM.
      */
     void update(CgroupOomCounters pod) {
-        long current = of(pod.cgroup);
+        long currentBytes = of(pod.cgroup);
         if (pod.localOoms.isRising()) {
-            atOom = Math.min(atStart, current);
+            bytesAtOom = Math.min(bytesAtStart, currentBytes);
         }
         if (hasNewContainer(pod)) {
-            atStart = current;
+            bytesAtStart = currentBytes;
         }
     }
 }

@@ -12,17 +12,19 @@ final class UnexplainedEvents {
         ooms = ofRemovedChildren(parent, OomEvent.OOM);
     }
 
-    /** Leaves out what a pod has counted in this tick. That may belong to a container that was created after the last listing. */
+    /** Returns the parent's events that no child has counted, without those that a pod has counted in this tick. */
     private static long ofRemovedChildren(CgroupOomCounters parent, OomEvent event) {
+        // A pod's newest events may belong to a container that was created after the last listing.
         long unexplained = parent.unexplained(event);
-        return Math.max(0, parent.isPod() ? Math.min(unexplained, ofPreviousTick(parent, event)) : unexplained);
+        long oldEnough = parent.isPod() ? unexplainedInPreviousTick(parent, event) : unexplained;
+        return Math.max(0, Math.min(unexplained, oldEnough));
     }
 
-    private static long ofPreviousTick(CgroupOomCounters pod, OomEvent event) {
+    private static long unexplainedInPreviousTick(CgroupOomCounters pod, OomEvent event) {
         long unexplained = pod.counter(event).previous() - pod.counter(event).forgotten();
         for (CgroupOomCounters child : pod.children()) {
             OomCounter counter = child.counter(event);
-            unexplained -= child.age() > 1 ? counter.previous() : counter.current();
+            unexplained -= child.ageTicks() > 1 ? counter.previous() : counter.current();
         }
         return event == OomEvent.OOM ? unexplained - pod.localOoms.previous() : unexplained;
     }
