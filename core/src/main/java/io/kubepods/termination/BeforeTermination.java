@@ -6,13 +6,14 @@ import io.kubepods.measure.node.Measurements;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last numbers of a container, for the record of its end.
+ * The last measurements of a container, for the record of its termination.
  *
- * @param floor the graph of a leak that is older than the history of its memory; otherwise null
+ * @param floor the graph of a memory leak that is older than the container's memory history; otherwise null
  */
 public record BeforeTermination(Measurements measured, @Nullable Series floor) {
+    /** Supplies the measurements. The default has only those of the exporter, and none of the diagnosis. */
     public interface Source {
-        /** Runs whenever a record or a graph needs these numbers, also while the container still runs. The default has only the exporter's. */
+        /** Returns the measurements. Runs whenever a record or a graph needs them, also while the container runs. */
         default BeforeTermination beforeEnd(ContainerState container, long now) {
             return new BeforeTermination(Measurements.beforeEnd(container, now), null);
         }

@@ -2,6 +2,7 @@ package io.kubepods.termination;
 
 import io.kubepods.oom.OomHistory;
 import io.kubepods.oom.OomIncident;
+import io.kubepods.measure.history.Timeline;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.model.kubelet.Pod;
@@ -13,25 +14,29 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when enough is known about an end, and makes its record. */
+/**
+ * Decides when enough is known about a termination in a pod's status, and makes its record. A termination is
+ * <i>settled</i> once more facts, such as an OOM kill or an eviction that explains it, are not expected.
+ */
 final class Examiner {
-    /** The OOM ledger takes up to ten ticks to record a kill. */
+    /** How long an exit that may be an OOM kill waits for that kill. The OOM ledger takes up to ten ticks. */
     static final int TICKS_FOR_OOM = 12;
 
-    /** The kubelet may report the end of a container before the eviction that caused it. */
+    /** How long an exit waits for its cause. The kubelet may report an exit before the eviction that caused it. */
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** Nothing more will become known about an end of this age. */
-    private static final Duration SETTLED = Duration.ofMinutes(2);
+    /** The age from which nothing more will become known about a termination. */
+    private static final Duration SETTLED_AGE = Duration.ofMinutes(2);
 
     private final Observations observations;
+    private final Shortages shortages;
     private final Killers killers;
     private final TerminationLog log;
     private final WallClock clock;
     private final Recorder recorder;
 
-    /** @param pod the version that shows the exit */
+    /** The exit of the container with this id. {@code pod} is the version of the pod that shows the exit. */
     record Exit(ScannedPod known, Pod pod, String id, Pod.Container container, ContainerExit status) {
-        /** False for the many normal ends of Jobs and rollouts. */
+        /** True if the exit looks abnormal. False for the many normal exits of Jobs and rollouts. */
         boolean mayNeedRecord() {
             return !pod.lifecycle().isDeleted() && Causes.of(pod, container.name(), status, Instant.MAX) != null;
         }
@@ -39,24 +44,21 @@ final class Examiner {
 
     Examiner(Observations observations, Killers killers, TerminationLog log, WallClock clock, Recorder recorder) {
         this.observations = observations;
+        shortages = observations.shortages();
         this.killers = killers;
         this.log = log;
         this.clock = clock;
         this.recorder = recorder;
     }
 
-    /** Returns false to be called again in the next tick. */
-    boolean examine(Exit exit, Notice notice, OomHistory ooms, long tick) {
+    /** Records the exit of one container if it is abnormal. Returns false to be called again in the next tick. */
+    boolean examineExit(Exit exit, Notice notice, OomHistory ooms, long tick) {
         ContainerExit status = exit.status;
         Instant time = observations
-                .endOf(exit.id, exit.container)
-                .or(() -> exit.known.endOf(exit.id))
+                .terminatedAt(exit.id, exit.container)
+                .or(() -> exit.known.estimatedTerminationTime(exit.id))
                 .orElse(TerminationLog.UNKNOWN_TIME);
-        boolean hasWaited = clock.nowNanos() - notice.firstNanos >= SETTLE_NANOS
-                && (!KillMatcher.mayBeOom(status) || tick - notice.firstTick >= TICKS_FOR_OOM);
-        boolean isSettled = hasWaited
-                || clock.isOlder(time, SETTLED)
-                || (notice.isLastChance && exit.pod.lifecycle().isDeleted());
+        boolean isSettled = isSettled(exit, time, notice, tick);
         if (!isSettled && status.code() == 0) {
             return false;
         }
@@ -64,214 +66,240 @@ final class Examiner {
         boolean wasWatched = clock.wasRunning(time);
         // If two instances of a container are removed between two reads, the ledger may mix up their kills.
         boolean trustsStatus = isSettled && status.isOomKilled();
-        Optional<Termination> own = kills.inOwnPod(
-                kill -> trustsStatus ? hasEndedItsContainer(kill) : isKnown(exit, KillMatcher.containerId(kill)),
+        Optional<Termination> killInOwnPod = kills.inOwnPod(
+                kill -> trustsStatus ? hasTerminatedItsContainer(kill) : isKnownId(exit, KillMatcher.containerId(kill)),
                 wasWatched);
-        OomIncident oom = own.map(Termination::oom)
+        OomIncident oom = killInOwnPod
+                .map(Termination::oom)
                 .orElseGet(() -> isSettled ? kills.beforeFirstStart(wasWatched) : kills.provenBeforeFirstStart());
         boolean isOom = oom == null
                 ? Causes.isOom(status)
                 : Causes.isOom(status, oom, clock.age(oom.time()).minus(clock.age(time)));
-        if (!isSettled && !(isOom && oom != null)) {
+        boolean isProvenOom = isOom && oom != null;
+        if (!isSettled && !isProvenOom) {
             return false;
         }
         if (notice.isForgotten(time)) {
             return true;
         }
-        List<Termination> unknown = oom != null || observations.hasOwnKillCounter(exit.pod.uid())
+        List<Termination> killsInUnknownPods = oom != null || observations.hasOwnKillCounter(exit.pod.uid())
                 ? List.of()
                 : kills.inUnknownPods(wasWatched);
-        Optional<Termination> unclaimed = unknown.stream()
+        Optional<Termination> unclaimedKill = killsInUnknownPods.stream()
                 .filter(each -> each.kill() != KillState.HAS_SUSPECT)
                 .findFirst();
         if (isOom) {
-            Termination counted = own.or(() -> unclaimed).orElse(null);
+            Termination counted = killInOwnPod.or(() -> unclaimedKill).orElse(null);
             recordKill(exit, time, counted == null ? oom : counted.oom(), counted);
         } else {
-            recordExit(exit, time, oom, wasWatched ? 0 : kills.countedBeforeFirstStart() + unknown.size(), ooms);
-            unclaimed.ifPresent(kill -> linkSuspect(exit, kill));
+            long earlierKills = wasWatched ? 0 : kills.countedBeforeFirstStart() + killsInUnknownPods.size();
+            recordExit(exit, time, oom, earlierKills, ooms);
+            unclaimedKill.ifPresent(kill -> linkSuspect(exit, kill));
         }
         return true;
     }
 
-    /** The alert about a suspected kill names the pod, so one kill in an unknown pod needs no alert of its own. */
+    private boolean isSettled(Exit exit, Instant time, Notice notice, long tick) {
+        boolean hasWaited = clock.nowNanos() - notice.firstNanos >= SETTLE_NANOS
+                && (!KillMatcher.mayBeOom(exit.status) || tick - notice.firstTick >= TICKS_FOR_OOM);
+        return hasWaited
+                || clock.isOlder(time, SETTLED_AGE)
+                || (notice.isLastChance && exit.pod.lifecycle().isDeleted());
+    }
+
+    /** Marks a kill in an unknown pod if this exit is suspected to be that kill. Only the exit then has an alert. */
     private void linkSuspect(Exit exit, Termination kill) {
         boolean isSuspect = log.ofPod(exit.pod.uid())
-                .anyMatch(end -> end.isSuspectedOom()
-                        && end.containers().getFirst().containerId().equals(exit.id));
+                .anyMatch(each -> each.isSuspectedOom()
+                        && each.containers().getFirst().containerId().equals(exit.id));
         if (isSuspect) {
             recorder.record(kill.toBuilder().kill(KillState.HAS_SUSPECT));
         }
     }
 
-    private boolean hasEndedItsContainer(Termination kill) {
-        return kill.hasExit() && log.hasEnded(kill.podUid(), KillMatcher.containerId(kill));
+    private boolean hasTerminatedItsContainer(Termination kill) {
+        return kill.hasExit() && log.hasTermination(kill.podUid(), KillMatcher.containerId(kill));
     }
 
-    private boolean isKnown(Exit exit, String id) {
+    private boolean isKnownId(Exit exit, String id) {
         return exit.pod.containers().containsKey(id)
                 || exit.known.notices.containsKey(id)
-                || log.hasEnded(exit.pod.uid(), id);
+                || log.hasTermination(exit.pod.uid(), id);
     }
 
-    /** @param counted the record of this kill, which now gets the exit; null if the ledger has not counted it */
+    /** Records an exit by an OOM kill. {@code counted} is that kill's record; null if the ledger has not counted it. */
     private void recordKill(Exit exit, Instant finishedAt, @Nullable OomIncident oom, @Nullable Termination counted) {
         Pod pod = exit.pod;
         // Without the kernel log, a kill during a restart of the agent has the time at which it was read.
-        Instant time =
-                oom != null && oom.time().isBefore(finishedAt.plus(StoppedPod.INEXACT)) ? oom.time() : finishedAt;
+        Instant latestKill = finishedAt.plus(StoppedPod.INEXACT);
+        Instant time = oom != null && oom.time().isBefore(latestKill) ? oom.time() : finishedAt;
         boolean predatesAgent = oom != null && counted == null;
-        List<TerminatedContainer> ended = List.of(
-                ended(exit, time).earlierOomKills(predatesAgent ? 1L : null).build());
-        Termination end = counted != null && !counted.hasExit()
+        List<TerminatedContainer> containers = List.of(
+                describe(exit, time).earlierOomKills(predatesAgent ? 1L : null).build());
+        // If the kill's record has another container's exit already, this exit needs a record of its own.
+        Termination base = counted != null && !counted.hasExit()
                 ? counted.toBuilder().kill(KillState.SETTLED).build()
-                : of(pod, time, TerminationCause.OOM).build();
-        recorder.record(end.toBuilder()
+                : newRecord(pod, time, TerminationCause.OOM).build();
+        Shortage shortage = base.shortage();
+        List<Timeline> history = base.history();
+        recorder.record(base.toBuilder()
                 .time(time)
                 .pod(pod.namespace(), pod.name(), pod.uid())
-                .containers(ended)
+                .containers(containers)
                 .oom(oom == null ? null : KillRecords.completed(oom, pod, exit.container.name()))
-                .shortage(
-                        end.shortage() == null && oom != null
-                                ? observations.shortages().of(oom)
-                                : end.shortage())
-                .history(end.history().isEmpty() ? observations.timelines(pod.uid(), ended, time) : end.history()));
+                .shortage(shortage == null && oom != null ? shortages.of(oom) : shortage)
+                .history(history.isEmpty() ? observations.timelines(pod.uid(), containers, time) : history));
     }
 
-    /** @param survived the last OOM kill in this instance */
+    /**
+     * Records an exit that is no proven OOM kill, unless it is normal, planned, or part of the pod's disruption.
+     *
+     * @param survived the last OOM kill in this instance
+     * @param earlierKills the number of OOM kills from a time without an agent, of which one may be this exit
+     */
     private void recordExit(
             Exit exit, Instant time, @Nullable OomIncident survived, long earlierKills, OomHistory ooms) {
-        ScannedPod known = exit.known;
-        String name = exit.container.name();
-        if (wasStopped(known.last(), exit.container)) {
+        if (wasStoppedByDisruption(exit.known.last(), exit.container)) {
             return;
         }
-        if (exit.pod.lifecycle().isDeleted() && !known.isBeforeDeletion(time)) {
-            Long grace = known.exceededGrace(name, exit.status, time);
-            if (grace != null) {
-                record(
-                        exit.pod,
-                        time,
-                        TerminationCause.KILLED,
-                        ended(exit, time).gracePeriodSeconds(grace).build(),
-                        survived);
-            }
+        if (exit.pod.lifecycle().isDeleted() && !exit.known.isBeforeDeletion(time)) {
+            recordIfKilledAfterGrace(exit, time, survived);
             return;
         }
-        TerminationCause cause = Causes.of(exit.pod, name, exit.status, time);
-        if (cause == null || known.wasReplaced(exit.id, exit.status, time)) {
+        TerminationCause cause = Causes.of(exit.pod, exit.container.name(), exit.status, time);
+        if (cause == null || exit.known.wasReplaced(exit.id, exit.status, time)) {
             return;
         }
+        if (wasLostInReboot(exit, time)) {
+            TerminatedContainer.Builder lost = describe(exit, time).stoppedFor(TerminatedContainer.NODE_RESTART);
+            record(exit.pod, time, TerminationCause.UNKNOWN, lost, /* survived= */ null);
+        } else {
+            recordFailure(exit, time, cause, survived, earlierKills, ooms);
+        }
+    }
+
+    private void recordIfKilledAfterGrace(Exit exit, Instant time, @Nullable OomIncident survived) {
+        Long graceSeconds = exit.known.exceededGraceSeconds(exit.container.name(), exit.status, time);
+        if (graceSeconds != null) {
+            TerminatedContainer.Builder killed = describe(exit, time).gracePeriodSeconds(graceSeconds);
+            record(exit.pod, time, TerminationCause.KILLED, killed, survived);
+        }
+    }
+
+    private boolean wasLostInReboot(Exit exit, Instant time) {
         Instant startedAt = exit.container.startedAt();
-        if (exit.status.mayBeOfBoot()
+        return exit.status.mayBeOfBoot()
                 && startedAt != null
                 && !clock.wasRunning(time)
-                && clock.hasBooted(startedAt, time)) {
-            TerminatedContainer lost =
-                    ended(exit, time).stoppedFor(TerminatedContainer.NODE_RESTART).build();
-            record(exit.pod, time, TerminationCause.UNKNOWN, lost, null);
-            return;
-        }
+                && clock.hasBooted(startedAt, time);
+    }
+
+    /** Records an abnormal exit with its likely reason, unless an unwatched edit of the pod may have caused it. */
+    private void recordFailure(
+            Exit exit,
+            Instant time,
+            TerminationCause causeByStatus,
+            @Nullable OomIncident survived,
+            long earlierKills,
+            OomHistory ooms) {
         String stoppedFor = earlierKills == 0 && Causes.hasEndedWithSandbox(exit.pod, exit.container, time)
                 ? TerminatedContainer.SANDBOX
-                : known.stoppedFor(exit.id, exit.status, time);
-        TerminationCause stated = TerminatedContainer.SANDBOX.equals(stoppedFor) ? TerminationCause.STOPPED : cause;
-        Killer killer =
-                TerminatedContainer.POST_START_HOOK.equals(stoppedFor) ? null : killers.find(exit, stated, time, ooms);
+                : exit.known.stoppedFor(exit.id, exit.status, time);
+        boolean hasLostSandbox = TerminatedContainer.SANDBOX.equals(stoppedFor);
+        boolean hasFailedHook = TerminatedContainer.POST_START_HOOK.equals(stoppedFor);
+        TerminationCause cause = hasLostSandbox ? TerminationCause.STOPPED : causeByStatus;
+        Killer killer = hasFailedHook ? null : killers.find(exit, cause, time, ooms);
         if (killer != null) {
-            TerminatedContainer killed = ended(exit, time).killer(killer).build();
-            record(exit.pod, time, killer.isOomHandler() ? TerminationCause.KILLED : stated, killed, survived);
+            TerminatedContainer.Builder killed = describe(exit, time).killer(killer);
+            record(exit.pod, time, killer.isOomHandler() ? TerminationCause.KILLED : cause, killed, survived);
             return;
         }
-        if (stoppedFor == null && earlierKills == 0 && known.mayHaveBeenReplaced(exit.id, name, exit.status, time)) {
+        boolean isUnexplained = stoppedFor == null && earlierKills == 0;
+        if (isUnexplained && exit.known.mayHaveBeenReplaced(exit.id, exit.container.name(), exit.status, time)) {
             return;
         }
         List<Lifecycle.Probe> probes = stoppedFor == null
-                ? Causes.suspects(exit.pod, exit.container, time, known.started(exit.id))
+                ? Causes.suspects(exit.pod, exit.container, time, exit.known.started(exit.id))
                 : List.of();
-        record(
-                exit.pod,
-                time,
-                stated,
-                ended(exit, time)
-                        .probes(probes)
-                        .stoppedFor(stoppedFor)
-                        .earlierOomKills(earlierKills == 0 ? null : earlierKills)
-                        .build(),
-                survived);
+        TerminatedContainer.Builder failed = describe(exit, time)
+                .probes(probes)
+                .stoppedFor(stoppedFor)
+                .earlierOomKills(earlierKills == 0 ? null : earlierKills);
+        record(exit.pod, time, cause, failed, survived);
     }
 
-    private TerminatedContainer.Builder ended(Exit exit, Instant time) {
-        return observations.ended(exit.pod.uid(), exit.id, exit.container.name(), exit.container, time, true);
+    private TerminatedContainer.Builder describe(Exit exit, Instant time) {
+        String name = exit.container.name();
+        return observations.describe(exit.pod.uid(), exit.id, name, exit.container, time, /* hasTerminated= */ true);
     }
 
     private void record(
-            Pod pod, Instant time, TerminationCause cause, TerminatedContainer container, @Nullable OomIncident survived) {
-        List<TerminatedContainer> ended = List.of(container);
+            Pod pod,
+            Instant time,
+            TerminationCause cause,
+            TerminatedContainer.Builder facts,
+            @Nullable OomIncident survived) {
+        TerminatedContainer container = facts.build();
+        List<TerminatedContainer> containers = List.of(container);
         Killer killer = container.killer();
-        Shortage shortage = killer != null && killer.isOomHandler()
-                ? observations.shortages().of(pod.uid(), time, null)
-                : null;
-        recorder.record(of(pod, time, cause)
-                .containers(ended)
+        boolean wasShortOfMemory = killer != null && killer.isOomHandler();
+        Shortage shortage = wasShortOfMemory ? shortages.of(pod.uid(), time, /* threshold= */ null) : null;
+        recorder.record(newRecord(pod, time, cause)
+                .containers(containers)
                 .oom(survived)
                 .shortage(shortage)
-                .history(observations.timelines(pod.uid(), ended, time)));
+                .history(observations.timelines(pod.uid(), containers, time)));
     }
 
-    private static Termination.Builder of(Pod pod, Instant time, TerminationCause cause) {
+    private static Termination.Builder newRecord(Pod pod, Instant time, TerminationCause cause) {
         return Termination.builder(time, cause).pod(pod.namespace(), pod.name(), pod.uid());
     }
 
     /** True if the container was running when Kubernetes began to stop its pod. */
-    private boolean wasStopped(Pod pod, Pod.Container container) {
+    private boolean wasStoppedByDisruption(Pod pod, Pod.Container container) {
         Lifecycle.Disruption disruption = pod.lifecycle().disruption();
         return disruption != null && new StoppedPod(pod, disruption, observations).mayHaveStopped(container);
     }
 
-    /** Returns false to wait until the containers have ended. */
-    boolean examine(ScannedPod known, Pod pod, Lifecycle.Disruption disruption, Notice notice, long tick) {
+    /** Records once that Kubernetes has stopped a pod. Returns false to wait until its containers have terminated. */
+    boolean examineDisruption(ScannedPod scanned, Pod pod, Lifecycle.Disruption disruption, Notice notice, long tick) {
         String uid = pod.uid();
         if (!pod.info().hasEnded() && !pod.info().nothingRuns() && observations.hasCgroup(uid)) {
             return false;
         }
         StoppedPod stopped = new StoppedPod(pod, disruption, observations);
-        Map<String, String> ids = stopped.containers(id ->
-                log.hasEnded(uid, id) || (disruption.byKubelet() && wasReportedEarlier(known.notices.get(id), tick)));
+        Map<String, String> ids = stopped.idsByName(id -> log.hasTermination(uid, id)
+                || (disruption.byKubelet() && wasExaminedEarlier(scanned.notices.get(id), tick)));
         Instant time = stopped.time(ids.values());
         if (stopped.hadFinished()
                 || notice.isForgotten(time)
                 || log.ofPod(uid).anyMatch(each -> each.disruption() != null)) {
             return true;
         }
-        List<TerminatedContainer> ended = ids.entrySet().stream()
-                .map(each -> stopped(known, pod, each.getKey(), each.getValue(), time))
+        List<TerminatedContainer> containers = ids.entrySet().stream()
+                .map(each -> describeStopped(scanned, pod, each.getKey(), each.getValue(), time))
                 .toList();
-        Shortage shortage = "memory".equals(disruption.resource())
-                ? observations.shortages().of(uid, time, disruption.threshold())
-                : null;
-        recorder.record(of(pod, time, Causes.of(disruption))
-                .containers(ended)
+        boolean wasShortOfMemory = "memory".equals(disruption.resource());
+        Shortage shortage = wasShortOfMemory ? shortages.of(uid, time, disruption.threshold()) : null;
+        recorder.record(newRecord(pod, time, Causes.of(disruption))
+                .containers(containers)
                 .disruption(disruption)
                 .shortage(shortage)
-                .history(observations.timelines(uid, ended, time)));
+                .history(observations.timelines(uid, containers, time)));
         return true;
     }
 
-    private TerminatedContainer stopped(ScannedPod known, Pod pod, String name, String id, Instant time) {
+    private TerminatedContainer describeStopped(ScannedPod scanned, Pod pod, String name, String id, Instant time) {
         Pod.Container status = pod.containers().get(id);
-
-        Long grace = known.exceededGrace(
-                name,
-                status == null ? null : status.exit(),
-                observations.endOf(id, status).orElse(time));
+        Instant terminatedAt = observations.terminatedAt(id, status).orElse(time);
+        Long graceSeconds = scanned.exceededGraceSeconds(name, status == null ? null : status.exit(), terminatedAt);
         return observations
-                .ended(pod.uid(), id, name, status, time, true)
-                .gracePeriodSeconds(grace)
+                .describe(pod.uid(), id, name, status, time, /* hasTerminated= */ true)
+                .gracePeriodSeconds(graceSeconds)
                 .build();
     }
 
-    private static boolean wasReportedEarlier(@Nullable Notice notice, long tick) {
+    private static boolean wasExaminedEarlier(@Nullable Notice notice, long tick) {
         return notice != null && notice.examination == null && notice.firstTick != tick;
     }
 }

@@ -8,11 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent has seen of the instances of containers, and the next one could not find in the pods' status. Without it, that agent would take
- * a planned restart for a failure. The components are stored in the state file, so a new one must be nullable.
+ * What an agent has seen of container instances, and the next agent could not find in the pods' status. Without this,
+ * that agent would take a planned restart for a failure. The components are stored in the state file, so a new one must
+ * be nullable.
  *
- * @param running by the start of the container id
- * @param stopping by the container id
+ * @param running the running instances, by the {@link #key} of their container id
+ * @param stopping the instances that are being stopped, by their container id
  */
 public record Instances(Map<String, Running> running, Map<String, Stopping> stopping) {
     static final Instances NONE = new Instances(Map.of(), Map.of());
@@ -20,7 +21,7 @@ public record Instances(Map<String, Running> running, Map<String, Stopping> stop
     private static final int KEY_LENGTH = 16;
 
     /**
-     * The kubelet stops an instance if one of these changes.
+     * The settings of a running instance. The kubelet stops the instance if one of them changes.
      *
      * @param spec {@link Lifecycle.Container#version}
      * @param sandbox since when its sandbox is ready, in seconds since 1970; 0 if it is not
@@ -37,9 +38,9 @@ public record Instances(Map<String, Running> running, Map<String, Stopping> stop
     }
 
     /**
-     * An instance that the kubelet has a reason to stop, or whose end is not examined yet.
+     * An instance that the kubelet has a reason to stop, or whose termination is not examined yet.
      *
-     * @param unrecorded its last status, until the end is examined. The kubelet may remove it seconds after the exit
+     * @param unrecorded its last status, until it is examined. The kubelet may remove that seconds after the exit
      * @param removedAt when its cgroup was removed
      * @param outdatedAt when its spec changed, so that the kubelet restarts it
      * @param isReset true if a restart rule of another container has made the kubelet remove it
@@ -53,7 +54,7 @@ public record Instances(Map<String, Running> running, Map<String, Stopping> stop
             boolean hasFailedHook,
             boolean isReset) {}
 
-    /** Every running container is in each state file, and 64 bits are unique enough. */
+    /** Returns the id's first 64 bits, which are unique enough. Every running container is in each state file. */
     static String key(String containerId) {
         return containerId.substring(0, Math.min(KEY_LENGTH, containerId.length()));
     }

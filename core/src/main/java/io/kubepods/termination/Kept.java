@@ -8,18 +8,18 @@ import java.util.stream.Stream;
 final class Kept<T> {
     T value;
     boolean isPodGone;
-    private long podSeenAt;
+    private long podSeenNanos;
 
     Kept(T value, long now) {
         this.value = value;
-        podSeenAt = now;
+        podSeenNanos = now;
     }
 
-    /** Call regularly, because it also notes whether the pod is still there. */
+    /** True if the pod has been gone for longer than {@code keptFor}. Call regularly: it also notes the pod's state. */
     boolean hasExpired(boolean isPodThere, Duration keptFor, long now) {
         isPodGone = !isPodThere;
-        podSeenAt = isPodThere ? now : podSeenAt;
-        return now - podSeenAt > keptFor.toNanos();
+        podSeenNanos = isPodThere ? now : podSeenNanos;
+        return now - podSeenNanos > keptFor.toNanos();
     }
 
     static <T> Stream<T> values(List<Kept<T>> all) {

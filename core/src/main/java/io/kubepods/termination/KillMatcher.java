@@ -15,31 +15,41 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Matches one exit in a pod's status to the OOM kill that has caused it. */
+/** Finds the OOM kill that has caused one exit: that of the container with this id and name, at this time. */
 record KillMatcher(
         TerminationLog log, OomHistory history, Pod pod, String id, String name, ContainerExit exit, Instant time) {
-    /** An end that is older may have another cause than the kill, whose time is not known. */
-    private static final Duration LATEST = Duration.ofHours(1);
+    /** The most by which a kill of unknown time may be dated after its exit. An older exit may have another cause. */
+    private static final Duration MAX_LATENESS = Duration.ofHours(1);
 
     /**
-     * @param staysWithItsContainer false for a kill that can have ended another container than the one that it is counted for, as in a sandbox
-     * @param wasWatched false if no agent ran at this end. Without the kernel log, its kill then has the time of the next agent's start
+     * Returns the best fitting kill of this pod. A kill that explains the exit wins over one that does not.
+     *
+     * @param staysWithItsContainer false for a kill that can have terminated another container than the one that it is
+     *     counted for, as in a sandbox
+     * @param wasWatched false if no agent ran at the exit. Without the kernel log, the kill then has the time of the
+     *     next agent's start
      */
     Optional<Termination> inOwnPod(Predicate<Termination> staysWithItsContainer, boolean wasWatched) {
-        Duration late = Duration.ofNanos(wasWatched ? 0 : Math.min(history.downtimeNanos(), LATEST.toNanos()));
+        long latenessNanos = wasWatched ? 0 : Math.min(history.downtimeNanos(), MAX_LATENESS.toNanos());
+        Duration lateness = Duration.ofNanos(latenessNanos);
         List<Termination> ofPod =
                 log.ofPod(pod.uid()).filter(Termination::isCountedKill).toList();
-        Stream<Termination> own =
+        Stream<Termination> ofInstance =
                 ofPod.stream().filter(each -> containerId(each).equals(id));
-        // A kill in a sandbox can end several containers, so one that already has an exit is the last choice.
+        // A kill in a sandbox can terminate several containers, so one that already has an exit is the last choice.
         Stream<Termination> unassigned = ofPod.stream()
-                .filter(each ->
-                        !staysWithItsContainer.test(each) && Causes.canHaveEnded(oom(each), name, exit, time, late))
+                .filter(each -> !staysWithItsContainer.test(each) && canHaveCausedExit(each, lateness))
                 .sorted(Comparator.comparing(Termination::hasExit));
         // The instance may have survived its own kill, and then have had one that only its pod has counted.
-        return Stream.concat(own, unassigned)
-                .min(Comparator.comparing(each -> !Causes.isOom(
-                        exit, oom(each), Duration.between(oom(each).time(), time))));
+        return Stream.concat(ofInstance, unassigned).min(Comparator.comparing(each -> !explainsExit(oom(each))));
+    }
+
+    private boolean canHaveCausedExit(Termination kill, Duration maxLateness) {
+        return Causes.canHaveCaused(oom(kill), name, exit, time, maxLateness);
+    }
+
+    private boolean explainsExit(OomIncident oom) {
+        return Causes.isOom(exit, oom, Duration.between(oom.time(), time));
     }
 
     static String containerId(Termination kill) {
@@ -50,49 +60,52 @@ record KillMatcher(
         return requireNonNull(kill.oom());
     }
 
+    /** Returns a kill from before the agent's first start that is known to be in this instance; otherwise null. */
     @Nullable
     OomIncident provenBeforeFirstStart() {
         return history.earlierKills().in(pod, id, name, time);
     }
 
-    /** A pod's counter names no container, so it proves a kill only if it has one for each end that can have been one. */
+    /** Like {@link #provenBeforeFirstStart}, but also accepts a kill that only the pod's counter shows. */
     @Nullable
     OomIncident beforeFirstStart(boolean wasWatched) {
-        OomIncident own = provenBeforeFirstStart();
-        return own == null && !wasWatched && countedBeforeFirstStart() >= Math.max(1, possibleVictims())
+        // That counter names no container. So it proves a kill only if it has one for each possible victim.
+        OomIncident proven = provenBeforeFirstStart();
+        return proven == null && !wasWatched && countedBeforeFirstStart() >= Math.max(1, possibleVictims())
                 ? history.earlierKills().assign(pod, id, name, time)
-                : own;
+                : proven;
     }
 
-    /** The kills in the pod's counter from before the agent's first start; 0 if this exit shows no kill. */
+    /** Returns the kills in the pod's counter from before the agent's first start; 0 if this exit cannot be a kill. */
     long countedBeforeFirstStart() {
         return mayBeOom(exit) ? history.earlierKills().ofRemoved(pod.uid()) : 0;
     }
 
-    /** The kills that only a slice has counted, because their pods were gone, and of which one can be this exit. The oldest first. */
+    /** Returns the kills in unknown pods that can be this exit, the oldest first. Only a slice has counted them. */
     List<Termination> inUnknownPods(boolean wasWatched) {
-        Duration late = wasWatched ? Duration.ZERO : LATEST;
+        Duration lateness = wasWatched ? Duration.ZERO : MAX_LATENESS;
         return log.ofPod("")
-                .filter(each -> each.isCountedKill() && Causes.canHaveEnded(oom(each), name, exit, time, late))
+                .filter(each -> each.isCountedKill() && canHaveCausedExit(each, lateness))
                 .sorted(Comparator.comparing(Termination::time))
                 .toList();
     }
 
-    /** The pod's ended instances, without those that have ended otherwise. The status shows only the last two of each container. */
+    /** Returns the number of the pod's terminated instances, without those whose exit cannot be an OOM kill. */
     private long possibleVictims() {
+        // The status shows only the last two instances of each container.
         long restarts = pod.containers().values().stream()
                 .map(Pod.Container::name)
                 .distinct()
                 .mapToLong(pod::restarts)
                 .sum();
-        long current = pod.containers().values().stream()
+        long terminatedCurrent = pod.containers().values().stream()
                 .filter(each -> each.current() && each.exit() != null)
                 .count();
-        long others = pod.containers().values().stream()
+        long otherExits = pod.containers().values().stream()
                 .map(Pod.Container::exit)
                 .filter(each -> each != null && !mayBeOom(each))
                 .count();
-        return restarts + current - others;
+        return restarts + terminatedCurrent - otherExits;
     }
 
     static boolean mayBeOom(ContainerExit exit) {

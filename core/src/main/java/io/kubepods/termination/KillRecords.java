@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the one record of each OOM kill that the ledger counts, and adds its names when the API has them. */
+/** Makes one record for each OOM kill that the OOM ledger counts, and adds its names when the API has them. */
 final class KillRecords implements OomRecords {
     /** The time in which the API may name the pod and the container, or a status may show the kill. */
-    private static final long NAMING_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long MAX_WAIT_FOR_NAMES_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Without the kernel log, a kill from before the agent's start has the time of one of its first ticks. */
+    /** The length of the agent's first ticks. Without the kernel log, a kill from before them gets a time in them. */
     private static final Duration FIRST_TICKS = Duration.ofSeconds(10);
 
     private final PodSource pods;
@@ -35,11 +35,11 @@ final class KillRecords implements OomRecords {
     private final WallClock clock;
     private final Recorder recorder;
 
-    /** Those that the ledger has counted earlier in this tick. */
-    private final List<OomIncident> counted = new ArrayList<>();
+    /** The incidents that the ledger has counted in this tick, and that have no record yet. */
+    private final List<OomIncident> newIncidents = new ArrayList<>();
 
     /** Since when each record has waited for its names, by its id. */
-    private Map<Long, Long> waitingSince = Map.of();
+    private Map<Long, Long> waitingSinceNanos = Map.of();
 
     private long podsGeneration = -1;
 
@@ -53,7 +53,7 @@ final class KillRecords implements OomRecords {
 
     @Override
     public void add(OomIncident incident) {
-        counted.add(incident);
+        newIncidents.add(incident);
     }
 
     @Override
@@ -66,32 +66,33 @@ final class KillRecords implements OomRecords {
         return log.gapsOfKills();
     }
 
+    /** Records the new kills, adds the names that have arrived, and settles the records that have waited too long. */
     void tick(long now) {
-        if (counted.isEmpty() && waitingSince.isEmpty() && podsGeneration == pods.generation()) {
+        if (newIncidents.isEmpty() && waitingSinceNanos.isEmpty() && podsGeneration == pods.generation()) {
             return;
         }
         podsGeneration = pods.generation();
-        counted.forEach(this::record);
-        counted.clear();
+        newIncidents.forEach(this::record);
+        newIncidents.clear();
         log.kills().forEach(this::addNames);
         settleOverdue(now);
     }
 
     private void record(OomIncident oom) {
         observations.addPeak(oom);
-        Termination end = Termination.of(oom).toBuilder()
+        Termination kill = Termination.of(oom).toBuilder()
                 .kill(KillState.WAITING_FOR_NAMES)
                 .shortage(observations.shortages().of(oom))
                 .build();
-        Termination.Builder facts = described(end, named(oom));
-        recorder.record(facts.resizedToBytes(failedResize(facts.build())));
+        Termination.Builder facts = described(kill, withNames(oom));
+        recorder.record(facts.resizedToBytes(failedResizeBytes(facts.build())));
     }
 
     /**
-     * Returns the limit that a finished resize has asked for, if the kernel has killed at a lower one and still has that one. Otherwise null. A kill
-     * from a time without an agent may be older than the resize.
+     * Returns the limit in bytes that a finished resize has asked for, if the kernel has killed at a lower limit and
+     * still has that one. Otherwise null. A kill from a time without an agent is ignored: it may predate the resize.
      */
-    private @Nullable Long failedResize(Termination kill) {
+    private @Nullable Long failedResizeBytes(Termination kill) {
         Pod pod = pods.find(kill.podUid());
         if (pod == null
                 || Recovery.changeOfLimit(kill, pod) <= 0
@@ -103,73 +104,78 @@ final class KillRecords implements OomRecords {
         return Recovery.memoryLimits(kill, pod.info().spec()).max(Long::compare).orElseThrow();
     }
 
-    private void addNames(Termination end) {
-        OomIncident oom = requireNonNull(end.oom());
-        OomIncident named = oom.hasName() || end.hasExit() ? oom : named(oom);
+    private void addNames(Termination kill) {
+        OomIncident oom = requireNonNull(kill.oom());
+        OomIncident named = oom.hasName() || kill.hasExit() ? oom : withNames(oom);
         if (!named.equals(oom)) {
-            recorder.record(described(end, named));
+            recorder.record(described(kill, named));
         }
     }
 
-    private OomIncident named(OomIncident oom) {
+    private OomIncident withNames(OomIncident oom) {
         Pod pod = pods.find(oom.podUid());
         return pod == null ? oom : completed(oom, pod, oom.named(pod).container());
     }
 
-    /** Adds the names. The spec also has the limit of a container that no agent has read, unless the pod was resized. */
+    /** Returns the incident with the pod's names. An unread limit comes from the spec, unless the pod was resized. */
     static OomIncident completed(OomIncident oom, Pod pod, String container) {
         PodSpec spec = pod.info().spec();
-        long limit = spec.container(container).limits().memoryBytes();
+        long limitBytes = spec.container(container).limits().memoryBytes();
         boolean lacksLimit = oom.cause() == OomCause.CONTAINER_LIMIT && !Value.isNumber(oom.limitBytes());
-        return (lacksLimit && limit > 0 && spec.resize() == Resize.NONE ? oom.withLimit(limit) : oom).named(pod);
+        boolean takesLimitOfSpec = lacksLimit && limitBytes > 0 && spec.resize() == Resize.NONE;
+        return (takesLimitOfSpec ? oom.withLimit(limitBytes) : oom).named(pod);
     }
 
-    private Termination.Builder described(Termination end, OomIncident oom) {
+    /** Returns the record with the incident's names, its container and timelines. With both names, it is settled. */
+    private Termination.Builder described(Termination kill, OomIncident oom) {
         String uid = oom.podUid();
+        String id = oom.containerId();
         List<TerminatedContainer> killed = oom.container().isEmpty()
                 ? List.of()
                 : List.of(observations
-                        .ended(uid, oom.containerId(), oom.container(), null, oom.time(), false)
+                        .describe(uid, id, oom.container(), /* status= */ null, oom.time(), /* hasTerminated= */ false)
                         .build());
         List<Timeline> history = observations.timelines(uid, killed, oom.time());
-        return end.toBuilder()
+        return kill.toBuilder()
                 .pod(oom.namespace(), oom.pod(), uid)
                 .containers(killed)
                 .oom(oom)
-                .history(history.isEmpty() ? end.history() : history)
-                .kill(oom.hasName() && !killed.isEmpty() ? KillState.SETTLED : end.kill());
+                .history(history.isEmpty() ? kill.history() : history)
+                .kill(oom.hasName() && !killed.isEmpty() ? KillState.SETTLED : kill.kill());
     }
 
+    /** Settles the records that have waited 30 s for their names, so that they are reported without them. */
     private void settleOverdue(long now) {
         Map<Long, Long> stillWaiting = new HashMap<>();
-        for (Termination end : log.kills()) {
-            if (end.isSettled()) {
+        for (Termination kill : log.kills()) {
+            if (kill.isSettled()) {
                 continue;
             }
-            long id = requireNonNull(end.id());
-            long since = waitingSince.getOrDefault(id, now);
-            if (now - since < NAMING_NANOS) {
-                stillWaiting.put(id, since);
+            long id = requireNonNull(kill.id());
+            long sinceNanos = waitingSinceNanos.getOrDefault(id, now);
+            if (now - sinceNanos < MAX_WAIT_FOR_NAMES_NANOS) {
+                stillWaiting.put(id, sinceNanos);
             } else {
-                recorder.record(namedByLimit(end).kill(KillState.SETTLED));
+                recorder.record(namedByLimit(kill).kill(KillState.SETTLED));
             }
         }
-        waitingSince = stillWaiting;
+        waitingSinceNanos = stillWaiting;
     }
 
-    /** The kubelet reports no container until it has started all of the pod. But if only one has the limit that was hit, the spec names it. */
-    private Termination.Builder namedByLimit(Termination end) {
-        OomIncident oom = requireNonNull(end.oom());
+    /** Names the kill's container if only one container in the spec has the limit that was hit. */
+    private Termination.Builder namedByLimit(Termination kill) {
+        // The kubelet reports no container until it has started all containers of the pod.
+        OomIncident oom = requireNonNull(kill.oom());
         Pod pod = pods.find(oom.podUid());
         PodSpec spec = pod == null ? PodSpec.NONE : pod.info().spec();
         List<ContainerSpec> withLimit = spec.allContainers()
-                .filter(each -> Recovery.compare(each.limits().memoryBytes(), oom.limitBytes()) == 0)
+                .filter(each -> Recovery.compareMemory(each.limits().memoryBytes(), oom.limitBytes()) == 0)
                 .toList();
         boolean isProven = oom.cause() == OomCause.CONTAINER_LIMIT
                 && Value.isNumber(oom.limitBytes())
                 && spec.resize() == Resize.NONE
                 && !pods.isOutdated()
                 && withLimit.size() == 1;
-        return isProven ? described(end, oom.withContainer(withLimit.getFirst().name())) : end.toBuilder();
+        return isProven ? described(kill, oom.withContainer(withLimit.getFirst().name())) : kill.toBuilder();
     }
 }

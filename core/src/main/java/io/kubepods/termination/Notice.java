@@ -4,18 +4,18 @@ import java.time.Instant;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An end that the API shows. It is examined in each tick until its cause is settled. */
+/** A termination that the agent has noticed in the API. It is examined in each tick until its cause is settled. */
 final class Notice {
-    final long firstTick;
+    final long firstTick; // when it was noticed, like firstNanos
     final long firstNanos;
-    /** The last scan in which the API showed the end. */
+    /** The number of the last scan of pods in which the API showed the termination. */
     long scan;
-    /** The end may have been recorded and dropped if it is not later than this. */
+    /** Terminations up to this time may have had a record that was dropped. They must not get a new one. */
     Instant forgottenUntil = TerminationLog.UNKNOWN_TIME;
     /** True when the agent stops. */
     boolean isLastChance;
 
-    /** Returns false to be called again in the next tick; null after that. */
+    /** Examines the termination, and returns false to be called again in the next tick. Null once it is done. */
     @Nullable
     Predicate<Notice> examination = _ -> false;
 

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** Adds the measurements to a termination, and stores and counts it in the {@link TerminationLog}. It also queues it for a log line and an Event. */
+/** Adds the measurements to a termination, and stores and counts it. It also queues it for a log line and an Event. */
 final class Recorder {
-    /** An older termination is stored, but neither counted nor reported. An OOM kill that the kernel has counted is reported at any age. */
+    /** Older terminations are stored, but not counted. They are reported only if the OOM ledger has counted them. */
     private static final Duration MAX_AGE = Duration.ofHours(1);
 
     private static final FairShare<Termination> FAIR =
@@ -37,40 +37,40 @@ final class Recorder {
 
     /** Adds a record, or updates the record with the same id. Each call with an exit raises the counters, so pass each exit only once. */
     void record(Termination.Builder facts) {
-        Termination plain = facts.build();
-        Termination end = log.put(reviewed(measured(plain)), clock.nowNanos());
-        boolean isRecent = !clock.isOlder(end.time(), MAX_AGE);
+        Termination incoming = facts.build();
+        Termination stored = log.put(reviewed(withMeasurements(incoming)), clock.nowNanos());
+        boolean isRecent = !clock.isOlder(stored.time(), MAX_AGE);
         if (isRecent) {
-            log.count(end, clock.nowNanos());
+            log.count(stored, clock.nowNanos());
         }
-        if (plain.id() != null) {
-            unreported.replaceAll(each -> Objects.equals(each.id(), end.id()) ? end : each);
-        } else if (isRecent || end.isCountedKill()) {
-            unreported.addFirst(end);
+        if (incoming.id() != null) { // an update
+            unreported.replaceAll(each -> Objects.equals(each.id(), stored.id()) ? stored : each);
+        } else if (isRecent || stored.isCountedKill()) {
+            unreported.addFirst(stored);
             droppedUnreported +=
                     FAIR.trim(unreported, TerminationLog.MAX_RECORDS).size();
         }
     }
 
-    /** Adds what was measured before the termination. If that was before this agent started, the record keeps the measurements of the earlier agent. */
-    private Termination measured(Termination end) {
-        List<Measurements> earlier = end.before();
+    /** Adds what was measured before the termination. One from before this agent's start keeps what it has. */
+    private Termination withMeasurements(Termination termination) {
+        List<Measurements> earlier = termination.before();
         boolean isMeasured = earlier != null
-                && earlier.stream().anyMatch(each -> each.container().equals(end.container()));
-        List<String> volumes = observations.memoryVolumes(end);
-        return end.toBuilder()
-                .measured(
-                        isMeasured && !clock.wasRunning(end.time()) ? earlier : observations.measurements(end),
-                        volumes.isEmpty() ? null : volumes)
+                && earlier.stream().anyMatch(each -> each.container().equals(termination.container()));
+        List<String> volumes = observations.memoryVolumes(termination);
+        boolean keepsEarlier = isMeasured && !clock.wasRunning(termination.time());
+        List<Measurements> before = keepsEarlier ? earlier : observations.measurements(termination);
+        return termination.toBuilder()
+                .measured(before, volumes.isEmpty() ? null : volumes)
                 .build();
     }
 
-    /** Marks the termination as over or cured, if its pod or a replacement of that pod shows so. */
-    private Termination reviewed(Termination end) {
-        Pod own = pods.find(end.podUid());
+    /** Notes whether the cause is gone or the limit was raised, as its pod or a replacement of that pod shows. */
+    private Termination reviewed(Termination termination) {
+        Pod ownPod = pods.find(termination.podUid());
         boolean mayBeReplaced =
-                own == null || own.info().hasEnded() || own.lifecycle().isDeleted();
-        Termination result = own == null ? end : Recovery.review(end, own, clock.now());
+                ownPod == null || ownPod.info().hasEnded() || ownPod.lifecycle().isDeleted();
+        Termination result = ownPod == null ? termination : Recovery.review(termination, ownPod, clock.now());
         for (Pod other : mayBeReplaced ? pods.all() : List.<Pod>of()) {
             result = Recovery.review(result, other, clock.now());
         }

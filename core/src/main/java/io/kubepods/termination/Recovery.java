@@ -20,156 +20,172 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides whether the cause of an end is gone. */
+/** Decides whether a termination's cause is gone: by a success, a start that has worked, or a higher limit. */
 public final class Recovery {
-    /** A failure within this time belongs to the container's start. */
+    /** The length of a container's start. A run up to this length has failed at its start. */
     private static final Duration START = Duration.ofMinutes(5);
 
+    /** The shortest run that shows a recovery, after the first restart. */
     private static final Duration LEAST_HEALTHY = Duration.ofMinutes(1);
 
-    /** After a run of this length, the kubelet forgets its back-off. */
+    /** The length of a run after which a crash loop is over, because the kubelet forgets its back-off. */
     public static final Duration LOOP_OVER = Duration.ofMinutes(10);
 
-    /** The API server ends a generated name with so many random characters. */
-    private static final int RANDOM_SUFFIX = 5;
+    /** The number of random characters that the API server appends to a generated name. */
+    private static final int RANDOM_SUFFIX_LENGTH = 5;
 
-    /** A generated name of this length may have lost the end of its Job's name. */
-    private static final int LONGEST_NAME = 63;
+    /** The length at which a generated name is cut, so that it may lack the end of its Job's name. */
+    private static final int MAX_NAME_LENGTH = 63;
 
     private Recovery() {}
 
-    /** @param pod the one that had this end */
-    public static boolean isOver(Termination end, Pod pod, Instant now) {
-        return end.disruption() == null
-                && (hasSucceeded(end, pod) || hasStartedSince(end, pod, now) || runsWithHigherLimit(end, pod));
+    /** True if the termination's own pod shows that the cause is gone. Never true if Kubernetes stopped the pod. */
+    public static boolean isOver(Termination record, Pod pod, Instant now) {
+        return record.disruption() == null
+                && (hasSucceeded(record, pod) || hasStartedSince(record, pod, now) || runsWithHigherLimit(record, pod));
     }
 
-    /** Notes in a record what a new version of its pod, or of a pod that replaces it, says about it. These facts must outlive both pods. */
-    static Termination review(Termination end, Pod pod, Instant now) {
-        if (!pod.namespace().equals(end.namespace())) {
-            return end;
+    /** Returns the record with what a version of its pod, or of a replacement, shows. These facts outlive both pods. */
+    static Termination review(Termination record, Pod pod, Instant now) {
+        if (!pod.namespace().equals(record.namespace())) {
+            return record;
         }
-        boolean isOwn = pod.uid().equals(end.podUid());
+        boolean isOwn = pod.uid().equals(record.podUid());
         boolean isDeleted = pod.lifecycle().isDeleted();
-        boolean isSuccessor = !isOwn && !isDeleted && pod.name().equals(end.pod());
-        boolean isRaised = end.isLimitRaised() != null || ((isOwn || isSuccessor) && changeOfLimit(end, pod) > 0);
-        boolean isOver = end.isOver() != null
-                || (isOwn ? runsWithHigherLimit(end, pod) : isSuccessor && isRaised)
-                || (isOwn ? isDeleted && isOver(end, pod, now) : isRetriedBy(end, pod));
-        return isOwn || isOver
-                ? end.toBuilder()
-                        .workload(isOwn ? pod.workload() : end.workload())
-                        .reviewed(isOwn ? pod.accepted() : end.acceptedIds(), isOver, isRaised)
-                        .build()
-                : end;
+        boolean isSuccessor = !isOwn && !isDeleted && pod.name().equals(record.pod());
+        boolean isRaised = record.isLimitRaised() != null || ((isOwn || isSuccessor) && changeOfLimit(record, pod) > 0);
+        boolean wasOver = record.isOver() != null;
+        if (isOwn) {
+            boolean isOver = wasOver || runsWithHigherLimit(record, pod) || (isDeleted && isOver(record, pod, now));
+            return record.toBuilder()
+                    .workload(pod.workload())
+                    .reviewed(pod.accepted(), isOver, isRaised)
+                    .build();
+        }
+        boolean isOver = wasOver || (isSuccessor && isRaised) || isRetriedBy(record, pod);
+        if (!isOver) {
+            return record;
+        }
+        return record.toBuilder()
+                .reviewed(record.acceptedIds(), /* isOver= */ true, isRaised)
+                .build();
     }
 
     /** True if the other pod is a later attempt of the same Job and index, and has succeeded. */
-    private static boolean isRetriedBy(Termination end, Pod other) {
-        String name = other.name();
-        return end.cause() == TerminationCause.ERROR
+    private static boolean isRetriedBy(Termination record, Pod other) {
+        return record.cause() == TerminationCause.ERROR
                 && other.isOfJob()
-                && name.length() < LONGEST_NAME
-                && name.length() == end.pod().length()
-                && name.regionMatches(0, end.pod(), 0, name.length() - RANDOM_SUFFIX)
+                && differOnlyInRandomSuffix(other.name(), record.pod())
                 && other.hasCompleted()
                 && other.containers().values().stream()
                         .flatMap(each -> Stream.ofNullable(each.startedAt()))
-                        .allMatch(end.time()::isBefore);
+                        .allMatch(record.time()::isBefore);
     }
 
-    /** A sidecar cannot succeed by itself, because the kubelet stops it. */
-    private static boolean hasSucceeded(Termination end, Pod pod) {
-        if (end.containers().isEmpty()) {
+    private static boolean differOnlyInRandomSuffix(String name, String otherName) {
+        return name.length() < MAX_NAME_LENGTH
+                && name.length() == otherName.length()
+                && name.regionMatches(0, otherName, 0, name.length() - RANDOM_SUFFIX_LENGTH);
+    }
+
+    /** True if the container has since completed its work. For a sidecar, which the kubelet stops, the pod decides. */
+    private static boolean hasSucceeded(Termination record, Pod pod) {
+        if (record.containers().isEmpty()) {
             return pod.hasCompleted();
         }
-        String name = end.containers().getFirst().container();
+        String name = record.containers().getFirst().container();
         if (isServer(pod, name)) {
             return false;
         }
-        return (end.cause() != TerminationCause.EXITED && pod.hasSucceeded(name))
-                || (pod.hasCompleted() && pod.info().spec().container(name).sidecar() && !end.isSlowDeletion());
+        return (record.cause() != TerminationCause.EXITED && pod.hasSucceeded(name))
+                || (pod.hasCompleted() && pod.info().spec().container(name).sidecar() && !record.isSlowDeletion());
     }
 
-    /** Such a container has no work to complete. If it answers the SIGTERM of a deletion with 0, the pod's phase is Succeeded all the same. */
+    /** True for a main container that always restarts, and so has no work to complete. */
     private static boolean isServer(Pod pod, String name) {
+        // If it answers the SIGTERM of a deletion with 0, the pod's phase is Succeeded all the same.
         return pod.lifecycle().container(name).policy() == RestartPolicy.ALWAYS
                 && pod.info().spec().isMain(name);
     }
 
     /**
-     * True if it failed at its start, as when its database is not up yet, and is ready now. A crash loop is often ready too, so the new instance must
-     * have run twice as long, and longer after each restart.
+     * True if the container failed at its start, as when its database is not up yet, and has run well since. A crash
+     * loop is often ready too. So the new instance must have run twice as long as the failed one, and longer after each
+     * restart. For example, after a run of 20 s it needs 1 minute after one restart, 3 after two, and at most 10.
      */
-    public static boolean hasStartedSince(Termination end, Pod pod, Instant now) {
+    public static boolean hasStartedSince(Termination record, Pod pod, Instant now) {
         TerminatedContainer failed =
-                end.containers().isEmpty() ? null : end.containers().getFirst();
-        if (failed == null || failed.startedAt() == null || !isOwnFailure(end, failed)) {
+                record.containers().isEmpty() ? null : record.containers().getFirst();
+        if (failed == null || failed.startedAt() == null || !isOwnFailure(record, failed)) {
             return false;
         }
-        Duration run = Duration.between(failed.startedAt(), end.time());
+        Duration failedRun = Duration.between(failed.startedAt(), record.time());
         long restarts = Math.max(1, pod.restarts(failed.container()));
-        Duration least = Collections.min(List.of(LEAST_HEALTHY.multipliedBy(2 * restarts - 1), LOOP_OVER));
-        Duration needed = Collections.max(List.of(least, run.multipliedBy(2)));
-        return run.compareTo(START) <= 0
+        Duration neededByRestarts = Collections.min(List.of(LEAST_HEALTHY.multipliedBy(2 * restarts - 1), LOOP_OVER));
+        Duration neededRun = Collections.max(List.of(neededByRestarts, failedRun.multipliedBy(2)));
+        boolean hasFailedAtStart = failedRun.compareTo(START) <= 0;
+        return hasFailedAtStart
                 && pod.lifecycle().unready().stream()
                         .noneMatch(each -> each.container().equals(failed.container()))
-                && runsSince(pod, failed.container())
+                && startOfRunningInstance(pod, failed.container())
                         .anyMatch(start -> start.isAfter(failed.startedAt())
-                                && !start.plus(needed).isAfter(now));
+                                && !start.plus(neededRun).isAfter(now));
     }
 
-    private static boolean isOwnFailure(Termination end, TerminatedContainer failed) {
+    /** True if the program itself has failed: it has exited, or a probe may have killed it. */
+    private static boolean isOwnFailure(Termination record, TerminatedContainer failed) {
         return failed.killer() == null
-                && switch (end.cause()) {
+                && switch (record.cause()) {
                     case ERROR, EXITED -> true;
                     case KILLED -> !failed.probes().isEmpty();
                     default -> false;
                 };
     }
 
-    private static Stream<Instant> runsSince(Pod pod, String container) {
+    private static Stream<Instant> startOfRunningInstance(Pod pod, String container) {
         return pod.containers().values().stream()
                 .filter(each ->
                         each.current() && each.exit() == null && each.name().equals(container))
                 .flatMap(each -> Stream.ofNullable(each.startedAt()));
     }
 
-    /** A container that is still down has not recovered. */
-    private static boolean runsWithHigherLimit(Termination end, Pod pod) {
-        String name = end.containerName();
-        return changeOfLimit(end, pod) > 0
+    /** True if the limit behind the termination was raised, and the container runs or has started since. */
+    private static boolean runsWithHigherLimit(Termination record, Pod pod) {
+        String name = record.containerName();
+        return changeOfLimit(record, pod) > 0
                 && pod.containers().values().stream()
                         .filter(each ->
                                 each.current() && (name.isEmpty() || each.name().equals(name)))
                         .anyMatch(each -> each.startedAt() != null
-                                && (each.exit() == null || each.startedAt().isAfter(end.time())));
+                                && (each.exit() == null || each.startedAt().isAfter(record.time())));
     }
 
     /**
-     * Positive if a resize or a new pod has since raised or removed the limit behind a termination, and negative if it has lowered it. 0 also if
-     * that is unknown. That limit is the one that an OOM kill has hit, or the CPU limit that has probably made a probe fail.
+     * Returns 1 if a resize or a new pod has since raised or removed the limit behind a termination, and -1 if it has
+     * lowered it. Returns 0 if the limit is unchanged, or that is unknown. It is the limit that an OOM kill has hit, or
+     * the CPU limit that has probably made a probe fail.
      *
-     * @param pod the one that had this end, or its successor
+     * @param pod the pod that had this termination, or its successor
      */
-    public static int changeOfLimit(Termination end, Pod pod) {
+    public static int changeOfLimit(Termination record, Pod pod) {
         PodSpec spec = pod.info().spec();
-        boolean isOwn = pod.uid().equals(end.podUid());
+        boolean isOwn = pod.uid().equals(record.podUid());
         // Without a resize, another limit in the spec means that the kernel's differs from it.
         if (!spec.isKnown() || (isOwn && spec.resize() != Resize.DONE)) {
             return 0;
         }
-        if (end.cause() != TerminationCause.OOM) {
-            return compareCpuLimit(end, spec);
+        if (record.cause() != TerminationCause.OOM) {
+            return compareCpuLimit(record, spec);
         }
-        OomIncident oom = end.oom();
+        OomIncident oom = record.oom();
         if (oom == null || !Value.isNumber(oom.limitBytes())) {
             return 0;
         }
         // A resize cures only the kills before it.
-        long before = isOwn ? requireNonNullElse(end.resizedToBytes(), oom.limitBytes()) : oom.limitBytes();
-        Set<Integer> changes =
-                memoryLimits(end, spec).map(limit -> compare(limit, before)).collect(Collectors.toSet());
+        long oldBytes = isOwn ? requireNonNullElse(record.resizedToBytes(), oom.limitBytes()) : oom.limitBytes();
+        Set<Integer> changes = memoryLimits(record, spec)
+                .map(limitBytes -> compareMemory(limitBytes, oldBytes))
+                .collect(Collectors.toSet());
         return changes.isEmpty() || changes.contains(0) ? 0 : Collections.max(changes);
     }
 
@@ -190,22 +206,23 @@ public final class Recovery {
         return limits.map(limit -> limit > 0 ? limit : Value.MAX);
     }
 
-    private static int compareCpuLimit(Termination end, PodSpec spec) {
-        boolean mayHaveFailedProbe = end.disruption() == null
-                && end.containers().stream()
+    /** Compares the spec's CPU limit with the one at which a probe may have failed for lack of CPU; 0 without one. */
+    private static int compareCpuLimit(Termination record, PodSpec spec) {
+        boolean mayHaveFailedProbe = record.disruption() == null
+                && record.containers().stream()
                         .anyMatch(each -> each.lackedCpu() && !each.probes().isEmpty());
-        Measurements.Throttling own = mayHaveFailedProbe && end.measurements().size() == 1
-                ? end.measurements().getFirst().cpu().own()
+        Measurements.Throttling ownLimit = mayHaveFailedProbe && record.measurements().size() == 1
+                ? record.measurements().getFirst().cpu().own()
                 : null;
-        if (own == null || own.limitCores() == null) {
+        if (ownLimit == null || ownLimit.limitCores() == null) {
             return 0;
         }
-        long limit = Resource.CPU.limit(spec.container(end.containerName()).resources());
-        return limit <= 0 ? 1 : Long.compare(limit, Math.round(Resource.CORE * own.limitCores()));
+        long specMillis = Resource.CPU.limit(spec.container(record.containerName()).resources());
+        return specMillis <= 0 ? 1 : Long.compare(specMillis, Math.round(Resource.CORE * ownLimit.limitCores()));
     }
 
-    /** @param limit from a spec; not positive if it has none */
-    static int compare(long limit, long other) {
-        return limit <= 0 ? 1 : Long.signum((limit - other) / OomIncident.LARGEST_PAGE);
+    /** Compares a spec's memory limit (not positive for none) with another. Less than a page of difference gives 0. */
+    static int compareMemory(long specBytes, long otherBytes) {
+        return specBytes <= 0 ? 1 : Long.signum((specBytes - otherBytes) / OomIncident.LARGEST_PAGE);
     }
 }

@@ -11,24 +11,25 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What the versions of one pod have shown. Most reasons for an end are gone from the status by the time that it shows the end. */
+/** What the versions of one pod have shown. A status that shows an exit has usually lost the reason for it. */
 final class ScannedPod {
-    /** An upgrade of the agent takes less time. */
+    /** The age up to which a crash may follow from a spec change that no agent saw. An agent's upgrade is shorter. */
     private static final Duration RECENT = Duration.ofMinutes(1);
 
-    /** The ends that the API shows, by container id, or by uid for the whole pod. */
+    /** The terminations that the API shows, by container id, or by uid for the whole pod. */
     final Map<String, Notice> notices = new HashMap<>();
 
     final long firstScan;
     private final Map<String, Instance> instances = new HashMap<>();
-    private Pod last;
-    private Map<String, Instances.Stopping> urgent = Map.of();
-    /** When the containers have ended, the kubelet deletes the pod again, with a grace period of 0. */
+    private Pod last; // the newest version
+    private Map<String, Instances.Stopping> urgent = Map.of(); // the urgent instances at the last check
+    /** The last deletion with a grace period. After the exits, the kubelet deletes the pod again without one. */
     private Lifecycle.@Nullable Deletion deletion;
 
+    /** What is known about one run of a container. */
     private static final class Instance {
         @Nullable
-        Boolean started;
+        Boolean started; // the last value in its status: false until the startup probe has succeeded
         /** When its spec changed, so that the kubelet restarts it. */
         @Nullable
         Instant outdatedAt;
@@ -46,12 +47,13 @@ final class ScannedPod {
 
         boolean hasShownExit;
 
-        /** Its last status, while an end waits for its record. */
+        /** Its last status, while its termination waits for a record. */
         Pod.@Nullable Container unrecorded;
 
         @Nullable
         Instant removedAt;
 
+        /** True if these facts must be saved at once, because the next agent could not find them in the status. */
         boolean isUrgent() {
             boolean hasUnrecordedExit = unrecorded != null && unrecorded.exit() != null;
             return hasUnrecordedExit || outdatedAt != null || isReset || (sandboxLostAt != null && !hasShownExit);
@@ -72,6 +74,7 @@ final class ScannedPod {
         }
     }
 
+    /** Starts with the first version that this agent sees, and compares it with what the previous agent has saved. */
     ScannedPod(Pod first, long scan, Instances inherited, Instant now) {
         last = first;
         firstScan = scan;
@@ -83,10 +86,11 @@ final class ScannedPod {
         first.containers().forEach((id, container) -> {
             Instances.Running before = inherited.running().get(Instances.key(id));
             if (before != null) {
-                compare(before, id, container.name(), now);
+                noteReasonsToStop(before, id, container.name(), now);
                 // The spec may have changed long after an old crash.
                 ContainerExit exit = container.exit();
-                if (exit != null && !exit.mayBeRequested() && Causes.hasEndedBy(container, now.minus(RECENT))) {
+                boolean hasCrashed = exit != null && !exit.mayBeRequested();
+                if (hasCrashed && Causes.hasTerminatedBy(container, now.minus(RECENT))) {
                     instance(id).outdatedAt = null;
                 }
             } else if (first.lifecycle().wasEdited() && !instances.containsKey(id)) {
@@ -103,23 +107,23 @@ final class ScannedPod {
         return instances.computeIfAbsent(id, _ -> new Instance());
     }
 
-    /** @param earlier a version with ends that {@code pod} hides */
+    /** Takes a new version of the pod. {@code earlier} is a version with exits that {@code pod} hides, or null. */
     void update(Pod pod, @Nullable Pod earlier, Instant now) {
         Pod previous = last;
         last = pod;
         deletion = Optional.ofNullable(pod.lifecycle().deletion()).orElse(deletion);
         if (earlier != null) {
-            read(earlier);
+            readStatus(earlier);
         }
-        read(pod);
+        readStatus(pod);
         previous.containers().forEach((id, container) -> {
             if (container.exit() == null) {
-                compare(Instances.Running.of(previous, container.name()), id, container.name(), now);
+                noteReasonsToStop(Instances.Running.of(previous, container.name()), id, container.name(), now);
             }
         });
     }
 
-    private void read(Pod pod) {
+    private void readStatus(Pod pod) {
         boolean restartsAll = pod.restartsAll();
         pod.containers().forEach((id, container) -> {
             Instance instance = instance(id);
@@ -133,8 +137,8 @@ final class ScannedPod {
         });
     }
 
-    /** For an instance that was running in the previous version. */
-    private void compare(Instances.Running before, String id, String name, Instant now) {
+    /** Notes the kubelet's reasons to stop an instance that was running: a new spec, a lost sandbox, a restart rule. */
+    private void noteReasonsToStop(Instances.Running before, String id, String name, Instant now) {
         Instance instance = instance(id);
         Instances.Running current = Instances.Running.of(last, name);
         Lifecycle.Container status = last.lifecycle().container(name);
@@ -150,19 +154,19 @@ final class ScannedPod {
         instance.isReset |= (isRemoved || last.lifecycle().isRestartingAll()) && !status.canRestartAll();
     }
 
-    /** Returns the instances whose end waits for its record, by container id. */
+    /** Returns the instances whose termination waits for its record, by container id. */
     Map<String, Pod.Container> unrecorded() {
         Map<String, Pod.Container> exits = new HashMap<>();
         instances.forEach((id, instance) -> exits.compute(id, (_, _) -> instance.unrecorded));
         return exits;
     }
 
-    /** @param status null once the exit is examined */
+    /** Keeps an instance's status until its exit is examined. Pass null after that. */
     void setUnrecorded(String id, Pod.@Nullable Container status) {
         instance(id).unrecorded = status;
     }
 
-    /** The status may show the exit much later, or never. */
+    /** Notes that a running instance has lost its cgroup. The status may show the exit much later, or never. */
     void cgroupRemoved(String id, Instant now) {
         Pod.Container status = last.containers().get(id);
         if (status != null && status.exit() == null) {
@@ -171,8 +175,8 @@ final class ScannedPod {
         }
     }
 
-    /** Returns true if the state file must be written now. A removed cgroup can wait, because each Job has one. */
-    boolean hasNews() {
+    /** Returns true if an instance has new urgent facts. A removed cgroup alone can wait, because each Job has one. */
+    boolean checkNeedsSave() {
         Map<String, Instances.Stopping> before = urgent;
         urgent = stopping(Instance::isUrgent);
         return !before.entrySet().containsAll(urgent.entrySet());
@@ -197,7 +201,7 @@ final class ScannedPod {
         });
     }
 
-    /** Forgets what is examined and no longer shown. */
+    /** Forgets the examined notices and the instances that the API has stopped showing. */
     void endScan(long scan) {
         notices.values().removeIf(notice -> notice.examination == null && notice.scan != scan);
         instances
@@ -205,8 +209,8 @@ final class ScannedPod {
                 .removeIf(id -> !notices.containsKey(id) && !last.containers().containsKey(id));
     }
 
-    /** For an instance whose status has no time, and whose cgroup this agent has not seen. */
-    Optional<Instant> endOf(String id) {
+    /** Returns when the instance lost its cgroup, or else its sandbox. Use it if nothing else has the exit's time. */
+    Optional<Instant> estimatedTerminationTime(String id) {
         Instance instance = instance(id);
         return Optional.ofNullable(instance.removedAt == null ? instance.sandboxLostAt : instance.removedAt);
     }
@@ -218,10 +222,11 @@ final class ScannedPod {
     /** True if the kubelet has stopped the instance to start it again: with a new image or size, or with all others. */
     boolean wasReplaced(String id, ContainerExit exit, Instant time) {
         Instance instance = instance(id);
-        return (instance.isReset && (exit.isLost() || exit.mayBeRequested())) || isSoonAfter(instance.outdatedAt, time);
+        boolean wasRestartedWithAll = instance.isReset && (exit.isLost() || exit.mayBeRequested());
+        return wasRestartedWithAll || isSoonAfter(instance.outdatedAt, time);
     }
 
-    /** True if the pod was edited at an unknown time, and the instance ended as if asked to before an agent had watched it. */
+    /** True if an edit of the pod that no agent has watched may have made the kubelet restart the instance. */
     boolean mayHaveBeenReplaced(String id, String name, ContainerExit exit, Instant time) {
         Instant unwatchedUntil = instance(id).unwatchedUntil;
         return unwatchedUntil != null
@@ -230,12 +235,13 @@ final class ScannedPod {
                 && last.lifecycle().container(name).restartsAfter(exit);
     }
 
-    private boolean isSoonAfter(@Nullable Instant decision, Instant end) {
+    /** True if the exit is early enough to follow from this decision of the kubelet to stop the container. */
+    private boolean isSoonAfter(@Nullable Instant decision, Instant exitTime) {
         return decision != null
-                && Duration.between(decision, end).compareTo(last.lifecycle().timeToStop()) <= 0;
+                && Duration.between(decision, exitTime).compareTo(last.lifecycle().timeToStop()) <= 0;
     }
 
-    /** Returns {@link TerminatedContainer#stoppedFor}. A hook also fails if the program crashes first. */
+    /** Returns why the kubelet has stopped the instance: a lost sandbox or a failed postStart hook; otherwise null. */
     @Nullable
     String stoppedFor(String id, ContainerExit exit, Instant time) {
         Instance instance = instance(id);
@@ -247,6 +253,7 @@ final class ScannedPod {
                 return TerminatedContainer.SANDBOX;
             }
         }
+        // A hook also fails if the program crashes first, so the exit code must fit.
         return instance.hasFailedHook && exit.mayBeRequested() ? TerminatedContainer.POST_START_HOOK : null;
     }
 
@@ -260,10 +267,10 @@ final class ScannedPod {
                 && time.plus(StoppedPod.INEXACT).isBefore(deletion.deadline().minusSeconds(deletion.graceSeconds()));
     }
 
-    /** Returns {@link TerminatedContainer#gracePeriodSeconds}. */
+    /** Returns the deletion's grace period if the container was killed because it ran longer; otherwise null. */
     @Nullable
-    Long exceededGrace(String name, @Nullable ContainerExit exit, Instant time) {
-        return deletion != null && Causes.hasOutlasted(deletion, last, name, exit, time)
+    Long exceededGraceSeconds(String name, @Nullable ContainerExit exit, Instant time) {
+        return deletion != null && Causes.wasKilledAfterGrace(deletion, last, name, exit, time)
                 ? deletion.graceSeconds()
                 : null;
     }

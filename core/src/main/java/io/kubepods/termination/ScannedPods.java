@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The pods that the detector has scanned, by uid. They continue with what the previous agent knew of their containers. */
+/** The pods that {@link TerminationDetector} has scanned, by uid. Each starts with what the previous agent knew. */
 final class ScannedPods {
     private final Map<String, ScannedPod> byUid = new HashMap<>();
-    /** Waits for the first list of pods. */
+    /** What the previous agent has saved. It is kept until a scan has found pods. */
     private Instances inherited = Instances.NONE;
 
     private boolean isUnsaved;
@@ -23,7 +23,7 @@ final class ScannedPods {
         return byUid.keySet();
     }
 
-    ScannedPod get(Pod pod, long scan, Instant now) {
+    ScannedPod findOrAdd(Pod pod, long scan, Instant now) {
         return byUid.computeIfAbsent(pod.uid(), _ -> new ScannedPod(pod, scan, inherited, now));
     }
 
@@ -47,9 +47,9 @@ final class ScannedPods {
         inherited = byUid.isEmpty() ? inherited : Instances.NONE;
     }
 
-    /** Call after the notices of a pod were scanned or examined. */
+    /** Notes whether the pod has facts to save. Call after its notices were scanned or examined. */
     void update(ScannedPod pod) {
-        isUnsaved |= pod.hasNews();
+        isUnsaved |= pod.checkNeedsSave();
     }
 
     boolean isUnsaved() {

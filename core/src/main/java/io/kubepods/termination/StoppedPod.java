@@ -15,15 +15,18 @@ import java.util.stream.Stream;
 
 /** A pod that Kubernetes has stopped: when that was, and which of its containers were still running. */
 final class StoppedPod {
-    /** The times of the API are rounded, and come from several machines. */
+    /** The tolerance for the times of the API, which are rounded, and come from several machines. */
     static final Duration INEXACT = Duration.ofSeconds(3);
-    /** The kubelet dates its own decision after the last container has ended, up to a grace period after the first. */
+    /**
+     * How long an exit may precede the kubelet's own decision, which it dates after the last container's exit. That can
+     * be a grace period after the first exit.
+     */
     private static final Duration GRACE = Duration.ofMinutes(2);
 
     private final Pod pod;
     private final Lifecycle.Disruption disruption;
     private final Observations observations;
-    private final Instant latest;
+    private final Instant latest; // the latest time at which the stop can have begun
 
     StoppedPod(Pod pod, Lifecycle.Disruption disruption, Observations observations) {
         this.pod = pod;
@@ -35,16 +38,17 @@ final class StoppedPod {
                 .orElse(TerminationLog.UNKNOWN_TIME);
     }
 
-    /** A drain or a taint also removes the pods of finished Jobs. */
+    /** True if the pod had finished before the stop. A drain or a taint also removes the pods of finished Jobs. */
     boolean hadFinished() {
         return !disruption.byKubelet() && Causes.isDone(pod, latest.minus(INEXACT));
     }
 
+    /** True if this instance may have been running when Kubernetes began to stop the pod. */
     boolean mayHaveStopped(Pod.Container container) {
         ContainerExit exit = container.exit();
         boolean hasInitialized = exit != null && exit.code() == 0 && Causes.isInit(pod, container.name());
         return !hasInitialized
-                && !Causes.hasEndedBy(container, container.current() ? earliest() : latest.minus(INEXACT));
+                && !Causes.hasTerminatedBy(container, container.current() ? earliest() : latest.minus(INEXACT));
     }
 
     private Instant earliest() {
@@ -52,30 +56,33 @@ final class StoppedPod {
     }
 
     /**
-     * Their ids by name. The kubelet removes the containers of an evicted pod at once, and the status loses their ids.
+     * Returns the ids of the containers that were stopped, by name. It also uses their cgroups, because the kubelet
+     * removes the containers of an evicted pod at once, and the status loses their ids.
      *
-     * @param hadEnded true for the id of a container that is known to have ended for another reason
+     * @param hadTerminated true for the id of a container that is known to have terminated for another reason
      */
-    Map<String, String> containers(Predicate<String> hadEnded) {
-        Map<String, String> names = observations.containersSince(pod.uid(), earliest());
+    Map<String, String> idsByName(Predicate<String> hadTerminated) {
+        Map<String, String> namesById = observations.containersSince(pod.uid(), earliest());
         pod.containers()
                 .forEach((id, container) ->
-                        names.compute(id, (_, _) -> mayHaveStopped(container) ? container.name() : null));
+                        namesById.compute(id, (_, _) -> mayHaveStopped(container) ? container.name() : null));
         Map<String, String> ids = new TreeMap<>();
-        names.forEach((id, name) -> ids.merge(name, id, BinaryOperator.maxBy(Comparator.comparing(this::end))));
+        BinaryOperator<String> laterInstance = BinaryOperator.maxBy(Comparator.comparing(this::terminatedAt));
+        namesById.forEach((id, name) -> ids.merge(name, id, laterInstance));
+        // If a main container was running, the init containers were done.
         if (pod.info().spec().containers().stream().anyMatch(each -> ids.containsKey(each.name()))) {
             ids.keySet().removeIf(name -> Causes.isInit(pod, name));
         }
-        ids.values().removeIf(hadEnded);
+        ids.values().removeIf(hadTerminated);
         return ids;
     }
 
-    /** When the first of these containers ended, or Kubernetes decided to stop them. */
+    /** Returns when the first of these containers terminated, or Kubernetes decided to stop them if that is earlier. */
     Instant time(Collection<String> ids) {
-        return ids.stream().map(this::end).reduce(latest, BinaryOperator.minBy(Comparator.naturalOrder()));
+        return ids.stream().map(this::terminatedAt).reduce(latest, BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
-    private Instant end(String id) {
-        return observations.endOf(id, pod.containers().get(id)).orElse(latest);
+    private Instant terminatedAt(String id) {
+        return observations.terminatedAt(id, pod.containers().get(id)).orElse(latest);
     }
 }

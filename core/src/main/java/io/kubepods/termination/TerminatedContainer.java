@@ -10,18 +10,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about the end of one instance of a container. Null means unknown.
+ * The facts about the termination of one instance of a container. Null means unknown.
  *
  * @param ended false after an OOM kill, until the status shows that the container has not survived it
  * @param watched true if the agent was running then, and so would have seen an OOM kill
- * @param throttledRatio the share of the periods of its last 30 seconds
+ * @param throttledRatio the share of throttled CPU periods in its last 30 seconds
  * @param overloaded true if it was overloaded at a CPU limit just before; otherwise null
  * @param contentionRatio the share of its last minute in which it waited for CPUs that others used
- * @param probes those that can have ended it, the likeliest first
+ * @param probes the probes whose failure can have terminated it, the likeliest first
  * @param stoppedFor why the kubelet has stopped it: {@link #SANDBOX} or {@link #POST_START_HOOK}; or {@link #NODE_RESTART}
- * @param gracePeriodSeconds of its pod's deletion, if it was killed because it still ran after that time
- * @param earlierOomKills from a time without an agent, if one of them has ended it or may have
- * @param killer null also if nothing points to one
+ * @param gracePeriodSeconds the grace period of its pod's deletion, if it was killed because it ran longer
+ * @param earlierOomKills the number of OOM kills while no agent ran, if one has terminated it or may have
+ * @param killer what else on the node has terminated it; null also if nothing points to a killer
  */
 public record TerminatedContainer(
         String container,
@@ -39,18 +39,19 @@ public record TerminatedContainer(
         @Nullable Long gracePeriodSeconds,
         @Nullable Long earlierOomKills,
         @Nullable Killer killer) {
-    /** The pod's sandbox had ended or lost its address. */
+    /** A value of {@code stoppedFor}: the pod's sandbox had terminated or lost its address. */
     public static final String SANDBOX = "sandbox";
 
+    /** A value of {@code stoppedFor}: the container's postStart hook has failed. */
     public static final String POST_START_HOOK = "post_start_hook";
 
-    /** It was still running when its node went down. */
+    /** A value of {@code stoppedFor}: the container was still running when its node went down. */
     public static final String NODE_RESTART = "node_restart";
 
-    /** For an end of which only the pod's status is known. */
+    /** Returns the facts of a termination of which only the pod's status is known. */
     public static TerminatedContainer ofStatus(String id, Pod.Container status, @Nullable String stoppedFor) {
         return builder(status.name(), id)
-                .status(status.startedAt(), true, status.exit())
+                .status(status.startedAt(), /* ended= */ true, status.exit())
                 .stoppedFor(stoppedFor)
                 .build();
     }
@@ -74,6 +75,7 @@ public record TerminatedContainer(
                 killer);
     }
 
+    /** Returns true if the container was throttled in at least half of the periods. */
     public boolean wasThrottled() {
         return throttledRatio != null && throttledRatio >= 0.5;
     }

@@ -2,7 +2,7 @@ package io.kubepods.termination;
 
 import java.util.Locale;
 
-/** Why a container ended. The names are labels, and are stored in the state file. */
+/** Why a container terminated. The names are labels, and are stored in the state file. */
 public enum TerminationCause {
     OOM,
     /** By the kubelet, because the node was short of something or the pod used too much storage. */
@@ -19,10 +19,10 @@ public enum TerminationCause {
     ERROR,
     /** With exit code 0, although it should keep running. */
     EXITED,
-    /** The pod's status does not say how it ended. */
+    /** The pod's status does not say how the container terminated. */
     UNKNOWN;
 
-    /** True if the deletion of the pod is part of the trouble, and does not end it. */
+    /** True if the deletion of the pod is part of the problem, and does not solve it. */
     public boolean outlivesPod() {
         return this == EVICTED || this == PREEMPTED || this == STOPPED;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * One exported counter, and the time of its last termination.
  *
  * @param workload null if the API has not named the pod
- * @param shown the value to export, which follows the count
+ * @param shown the value to export, which follows the count once scrapers have the old value
  */
 public record TerminationCount(
         Key key, String podUid, @Nullable Workload workload, long count, long shown, Instant last) {
@@ -38,24 +38,22 @@ public record TerminationCount(
     }
 
     /**
-     * The counters that a termination raises. A container that has survived an OOM kill raises none. Neither does a slow end of a deleted pod,
-     * because each rollout would add series and look like a crash.
+     * Returns the counters that a termination raises. A container that has survived an OOM kill raises none. Neither
+     * does a kill after a deleted pod's grace period, because each rollout would add series and look like a crash.
      */
-    static List<Key> keys(Termination end) {
-        if (end.isSlowDeletion()) {
+    static List<Key> keys(Termination termination) {
+        if (termination.isSlowDeletion()) {
             return List.of();
         }
-        Lifecycle.Disruption disruption = end.disruption();
-        Stream<Key> containers = end.containers().stream()
+        String namespace = termination.namespace();
+        String pod = termination.pod();
+        String cause = termination.cause().label();
+        Lifecycle.Disruption disruption = termination.disruption();
+        Stream<Key> containers = termination.containers().stream()
                 .filter(TerminatedContainer::ended)
-                .map(each -> new Key(
-                        end.namespace(),
-                        end.pod(),
-                        each.container(),
-                        end.cause().label(),
-                        each.wasThrottled()));
+                .map(each -> new Key(namespace, pod, each.container(), cause, each.wasThrottled()));
         Stream<Key> eviction = Stream.ofNullable(disruption == null ? null : disruption.resource())
-                .map(resource -> new Key(end.namespace(), end.pod(), "", resource, false));
+                .map(resource -> new Key(namespace, pod, /* container= */ "", resource, /* throttled= */ false));
         return Stream.concat(containers, eviction).toList();
     }
 }

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The exported counters of terminations. They never depend on which records are still kept. */
 final class TerminationCounts {
-
-    /** An evicted pod can stay in the API for weeks. It keeps its record, but its series would only cost money. */
+    /** How long a series outlives its pod's cgroup. An evicted pod can stay for weeks, and its series costs money. */
     private static final Duration KEPT_WITHOUT_CGROUP = Duration.ofHours(1);
 
     private static final FairShare<Kept<TerminationSeries>> FAIR = FairShare.<Kept<TerminationSeries>>byNamespace(
@@ -25,9 +24,9 @@ final class TerminationCounts {
     /** The newest first. */
     private final List<Kept<TerminationSeries>> all = new ArrayList<>();
 
-    private TerminationLog.@Nullable Exported exported;
+    private TerminationLog.@Nullable Exported exported; // cached; null after a change
     private boolean isRestored;
-    private long dropped;
+    private long droppedSeries;
 
     TerminationCounts(WallClock clock) {
         this.clock = clock;
@@ -50,18 +49,19 @@ final class TerminationCounts {
     }
 
     long dropped() {
-        return dropped;
+        return droppedSeries;
     }
 
-    void add(Termination end, long now) {
+    /** Raises the counters of a termination, and moves their series to the front. */
+    void add(Termination termination, long now) {
         // Without a saved state, it is not known which terminations the previous agent has counted.
-        boolean mayBeScraped = !isRestored && !clock.wasRunning(end.time());
-        for (TerminationCount.Key key : TerminationCount.keys(end)) {
+        boolean mayBeScraped = !isRestored && !clock.wasRunning(termination.time());
+        for (TerminationCount.Key key : TerminationCount.keys(termination)) {
             TerminationSeries series = Kept.values(all)
                     .filter(each -> each.key.equals(key))
                     .findFirst()
                     .orElseGet(() -> new TerminationSeries(key));
-            series.add(end, mayBeScraped, clock);
+            series.add(termination, mayBeScraped, clock);
             all.removeIf(each -> each.value.key.equals(key));
             all.addFirst(new Kept<>(series, now));
         }
@@ -78,11 +78,11 @@ final class TerminationCounts {
     }
 
     private void trim() {
-        dropped += FAIR.trim(all, TerminationLog.MAX_COUNTS).size();
+        droppedSeries += FAIR.trim(all, TerminationLog.MAX_COUNTS).size();
         exported = null;
     }
 
-    /** Lets the series rise. Returns true if one has changed. */
+    /** Lets the exported values follow the counts. Returns true if one has changed. */
     boolean tick() {
         boolean hasChanged = false;
         for (int i = 0; i < all.size(); i++) {
@@ -91,16 +91,16 @@ final class TerminationCounts {
         return invalidateIf(hasChanged);
     }
 
-    /** Returns true if a series has ended. */
+    /** Removes the series whose pods have had no cgroup for an hour. Returns true if there was one. */
     boolean expire(Predicate<String> hasCgroup, long now) {
-        int before = all.size();
+        int sizeBefore = all.size();
         for (int i = all.size() - 1; i >= 0; i--) {
             Kept<TerminationSeries> each = all.get(i);
             if (each.hasExpired(hasCgroup.test(each.value.podUid()), KEPT_WITHOUT_CGROUP, now)) {
                 all.remove(i);
             }
         }
-        return invalidateIf(all.size() < before);
+        return invalidateIf(all.size() < sizeBefore);
     }
 
     private boolean invalidateIf(boolean hasChanged) {

@@ -20,34 +20,37 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a limited number of terminations until three days after their pods are gone. An OOM kill that would be dropped only loses its timelines, as
- * long as it is among the last 100 kills.
+ * Keeps a limited number of terminations until three days after their pods are gone. An OOM kill that would be dropped
+ * only loses its timelines (its graphs) while it is among the last 100 kills. It is then an <i>older kill</i>, and all
+ * other records are <i>detailed</i>. A <i>gap</i> says whose records were dropped, and up to which time.
  */
 public final class TerminationLog {
-    public static final int MAX_RECORDS = 128;
-    public static final int MAX_COUNTS = 500;
+    public static final int MAX_RECORDS = 128; // detailed records, without slow deletions
+    public static final int MAX_COUNTS = 500; // exported series
     private static final int MAX_KILLS = 100;
 
-    /** An end without a time may be weeks old, so it counts as forgotten. */
+    /** The time of a termination that has none. It may be weeks old, so it counts as recorded and dropped. */
     static final Instant UNKNOWN_TIME = Instant.EPOCH;
 
+    /** The highest number of detailed records for one container and cause. */
     public static final int MAX_OF_CONTAINER = 5;
-    private static final int MAX_SLOW_DELETIONS = 32;
-    private static final Duration RECENT = Duration.ofHours(1);
 
-    /** From Friday evening until Monday. */
+    private static final int MAX_SLOW_DELETIONS = 32;
+    private static final Duration RECENT = Duration.ofHours(1); // also how long slow deletions outlive their pods
+
+    /** How long a record outlives its pod: from Friday evening until Monday. */
     private static final Duration RECORDS_KEPT = Duration.ofDays(3);
 
-    /** Failing Jobs cannot push out an eviction, and a crash loop cannot push out another pod. */
+    /** Chooses the records to drop. Failing Jobs cannot push out an eviction, nor a crash loop another pod. */
     private static final FairShare<Kept<Termination>> FAIR_RECORDS = FairShare.<Kept<Termination>>byNamespace(
                     each -> each.value.namespace())
             .thenBy(each -> each.value.cause())
             .thenBy(each -> each.value.podUid());
 
     private static final Comparator<Termination> ORDER =
-            Comparator.comparing(Termination::time).thenComparing(end -> Objects.requireNonNull(end.id()));
+            Comparator.comparing(Termination::time).thenComparing(each -> Objects.requireNonNull(each.id()));
 
-    /** Saved with the records. */
+    /** What {@link TerminationDetector} knows of the pods. It is here because it is saved with the records. */
     final ScannedPods scanned = new ScannedPods();
 
     private final WallClock clock;
@@ -65,7 +68,7 @@ public final class TerminationLog {
     private long generation;
     private boolean isUnsaved;
 
-    /** @param olderKills the records that have lost their timelines */
+    /** The log in the state file. {@code olderKills} are the records that have lost their timelines. */
     public record State(
             List<Termination> records,
             List<Termination> olderKills,
@@ -79,12 +82,12 @@ public final class TerminationLog {
             return new State(afterReboot(records), afterReboot(olderKills), counts, gaps, null, null);
         }
 
-        /** The kernel log's numbers start again after a reboot, so a new kill could look like a recorded one. */
-        private static List<Termination> afterReboot(List<Termination> ends) {
-            return ends.stream()
-                    .map(end -> end.oom() == null
-                            ? end
-                            : end.toBuilder().oom(end.oom().afterReboot()).build())
+        /** Removes the kills' positions in the kernel log. After a reboot, a new kill could have the same position. */
+        private static List<Termination> afterReboot(List<Termination> terminations) {
+            return terminations.stream()
+                    .map(each -> each.oom() == null
+                            ? each
+                            : each.toBuilder().oom(each.oom().afterReboot()).build())
                     .toList();
         }
     }
@@ -99,23 +102,23 @@ public final class TerminationLog {
         counts = new TerminationCounts(clock);
     }
 
-    /** The newest first. */
+    /** Returns all records, the newest first. */
     public List<Termination> all() {
         return Kept.values(records).toList();
     }
 
-    /** Leaves out the older kills, which have lost their timelines. */
+    /** Returns the records without the older kills, which have lost their timelines. */
     public List<Termination> detailed() {
         return Kept.values(records).filter(this::isDetailed).toList();
     }
 
-    private boolean isDetailed(Termination end) {
-        return !olderKills.contains(end.id());
+    private boolean isDetailed(Termination termination) {
+        return !olderKills.contains(termination.id());
     }
 
     /** True if this agent has made the record, and not an earlier one. */
-    boolean isNew(Termination end) {
-        return isDetailed(end) && Objects.requireNonNull(end.id()) > lastRestoredId;
+    boolean isNew(Termination termination) {
+        return isDetailed(termination) && Objects.requireNonNull(termination.id()) > lastRestoredId;
     }
 
     /** The records of the kills that the OOM ledger has counted, the newest first. */
@@ -125,7 +128,7 @@ public final class TerminationLog {
 
     /** What the kernel says about the {@link #kills}. */
     public List<OomIncident> incidents() {
-        return kills().stream().map(end -> Objects.requireNonNull(end.oom())).toList();
+        return kills().stream().map(kill -> Objects.requireNonNull(kill.oom())).toList();
     }
 
     /** Says whose kills have no record any more. */
@@ -165,7 +168,8 @@ public final class TerminationLog {
         return Kept.values(records).filter(each -> each.podUid().equals(uid));
     }
 
-    boolean hasEnded(String uid, String containerId) {
+    /** True if a record says that this instance of a container has terminated. */
+    boolean hasTermination(String uid, String containerId) {
         for (Kept<Termination> each : records) {
             if (each.value.podUid().equals(uid)
                     && each.value.containers().stream()
@@ -177,7 +181,7 @@ public final class TerminationLog {
         return false;
     }
 
-    /** An end of this pod up to the returned time may have had a record that was dropped. */
+    /** Returns the time up to which a termination of this pod may have had a record that was dropped. */
     Instant forgottenUntil(Pod pod) {
         return gaps.all().stream()
                 .filter(gap -> gap.includes(pod.namespace(), pod.name()))
@@ -186,11 +190,11 @@ public final class TerminationLog {
     }
 
     /** Adds a record and returns it with its id. If it already has an id, it replaces its earlier version. */
-    Termination put(Termination end, long now) {
-        Termination added = insert(withClockStep(end), now);
-        // The status shows only the last two instances of a container, so these ends cannot be found again.
+    Termination put(Termination termination, long now) {
+        Termination added = insert(withClockStep(termination), now);
+        // The status shows only a container's last two instances, so its older records can go without a gap.
         records.stream()
-                .filter(each -> isAlike(each.value, added) && isDetailed(each.value))
+                .filter(each -> hasSamePodCauseAndContainers(each.value, added) && isDetailed(each.value))
                 .skip(MAX_OF_CONTAINER)
                 .toList()
                 .forEach(this::retire);
@@ -199,85 +203,85 @@ public final class TerminationLog {
     }
 
     /** Adds the last step of the clock to a termination from before that step, whose record or time is new. */
-    private Termination withClockStep(Termination end) {
-        boolean isKnown = end.clockStepMillis() != null
+    private Termination withClockStep(Termination termination) {
+        boolean isKnown = termination.clockStepMillis() != null
                 || Kept.values(records)
-                        .anyMatch(each -> Objects.equals(each.id(), end.id())
-                                && each.time().equals(end.time()));
-        return isKnown ? end : end.afterClockStep(clock.jumpSince(end.time()));
+                        .anyMatch(each -> Objects.equals(each.id(), termination.id())
+                                && each.time().equals(termination.time()));
+        return isKnown ? termination : termination.afterClockStep(clock.stepMillisSince(termination.time()));
     }
 
     void noteClockStep(long millis) {
-        updateAll(end -> end.afterClockStep(millis));
+        updateAll(termination -> termination.afterClockStep(millis));
     }
 
-    private Termination insert(Termination end, long now) {
-        Termination added = withId(end);
+    private Termination insert(Termination termination, long now) {
+        Termination added = withId(termination);
         records.removeIf(each -> Objects.equals(each.value.id(), added.id()));
-        int at = 0;
-        while (at < records.size() && isLater(records.get(at).value, added)) {
-            at++;
+        int index = 0;
+        while (index < records.size() && isLater(records.get(index).value, added)) {
+            index++;
         }
-        records.add(at, new Kept<>(isDetailed(added) ? added : added.withoutTimelines(), now));
-        changed();
+        records.add(index, new Kept<>(isDetailed(added) ? added : added.withoutTimelines(), now));
+        markChanged();
         return added;
     }
 
-    /** Ids rise with the clock, so that the next agent does not repeat that of a dropped record. */
-    private Termination withId(Termination end) {
-        if (end.id() != null) {
-            return end;
+    /** Returns the record with an id. Ids rise with the clock, so the next agent repeats no dropped record's id. */
+    private Termination withId(Termination termination) {
+        if (termination.id() != null) {
+            return termination;
         }
         lastId = Math.max(lastId + 1, clock.now().toEpochMilli());
-        return end.toBuilder().id(lastId).build();
+        return termination.toBuilder().id(lastId).build();
     }
 
-    /** @param change must keep a record's time and id */
+    /** Applies a change to all records. The change must keep a record's time and id. */
     void updateAll(UnaryOperator<Termination> change) {
         for (Kept<Termination> each : records) {
             Termination next = change.apply(each.value);
             if (!next.equals(each.value)) {
                 each.value = next;
-                changed();
+                markChanged();
             }
         }
     }
 
     /** Updates the records and the counts with a new version of a pod. */
     void review(Pod pod) {
-        updateAll(end -> Recovery.review(end, pod, clock.now()));
+        updateAll(termination -> Recovery.review(termination, pod, clock.now()));
         isUnsaved |= counts.updateWorkload(pod);
     }
 
-    private void changed() {
+    private void markChanged() {
         generation++;
         isUnsaved = true;
     }
 
-    private static boolean isAlike(Termination one, Termination other) {
+    private static boolean hasSamePodCauseAndContainers(Termination one, Termination other) {
         return one.podUid().equals(other.podUid())
                 && one.cause() == other.cause()
-                && subjects(one).equals(subjects(other));
+                && containerOutcomes(one).equals(containerOutcomes(other));
     }
 
-    /** A known time in the future is from before the clock was set back, and so older than any new one. */
+    /** True if the known record is the newer one. A time in the future is old: the clock was set back since. */
     private boolean isLater(Termination known, Termination added) {
         return ORDER.compare(known, added) > 0 && !(clock.hasTicked() && clock.isInFuture(known.time()));
     }
 
-    /** OOM kills that a container has survived must not push out its ends. */
-    private static List<Map.Entry<String, Boolean>> subjects(Termination end) {
-        return end.containers().stream()
+    /** Returns each container's name, and whether it terminated. So survived kills cannot push out terminations. */
+    private static List<Map.Entry<String, Boolean>> containerOutcomes(Termination termination) {
+        return termination.containers().stream()
                 .map(each -> Map.entry(each.container(), each.ended()))
                 .toList();
     }
 
     /**
-     * Rollouts can bring any number of slow deletions. They have their own room, and their loss is no gap. Old records of deleted pods use only
-     * free room, so that they never push out a recent one.
+     * Drops the records for which there is no room. Rollouts can bring any number of slow deletions, so those have
+     * their own room, and their loss is no gap. Old records of deleted pods use only the room that recent ones leave.
      */
     private void trimRecords() {
-        List<Kept<Termination>> slow = new ArrayList<>();
+        List<Kept<Termination>> slowDeletions = new ArrayList<>();
         List<Kept<Termination>> old = new ArrayList<>();
         List<Kept<Termination>> recent = new ArrayList<>();
         for (Kept<Termination> each : records) {
@@ -285,19 +289,20 @@ public final class TerminationLog {
                 continue;
             }
             if (each.value.isSlowDeletion()) {
-                slow.add(each);
+                slowDeletions.add(each);
             } else if (each.isPodGone && clock.isOlder(each.value.time(), RECENT)) {
                 old.add(each);
             } else {
                 recent.add(each);
             }
         }
-        FAIR_RECORDS.trim(recent, MAX_RECORDS).forEach(this::drop);
-        records.removeAll(FAIR_RECORDS.trim(slow, MAX_SLOW_DELETIONS));
-        FAIR_RECORDS.trim(old, MAX_RECORDS - recent.size()).forEach(this::drop);
+        FAIR_RECORDS.trim(recent, MAX_RECORDS).forEach(this::retireWithGap);
+        records.removeAll(FAIR_RECORDS.trim(slowDeletions, MAX_SLOW_DELETIONS));
+        FAIR_RECORDS.trim(old, MAX_RECORDS - recent.size()).forEach(this::retireWithGap);
         trimOlderKills();
     }
 
+    /** Removes the older kills that are not among the last 100 kills, and notes their gaps. */
     private void trimOlderKills() {
         List<Kept<Termination>> kills = new ArrayList<>(records);
         kills.removeIf(each -> !each.value.isCountedKill());
@@ -309,6 +314,7 @@ public final class TerminationLog {
         }
     }
 
+    /** Removes a record. A counted OOM kill only loses its timelines. */
     private void retire(Kept<Termination> record) {
         if (record.value.isCountedKill()) {
             record.value = record.value.withoutTimelines();
@@ -318,33 +324,35 @@ public final class TerminationLog {
         }
     }
 
-    private void drop(Kept<Termination> record) {
+    private void retireWithGap(Kept<Termination> record) {
         retire(record);
         gaps.add(record.value.namespace(), record.value.pod(), latestTime(record.value));
     }
 
-    /** The next agent has only the pod's status, whose times may be later than the record's. */
-    private static Instant latestTime(Termination end) {
-        Stream<Instant> exits = end.containers().stream()
+    /** Returns the latest time in a record. The next agent compares the gap with the times in the pod's status. */
+    private static Instant latestTime(Termination termination) {
+        Stream<Instant> exits = termination.containers().stream()
                 .flatMap(each -> Stream.ofNullable(each.exit()))
                 .flatMap(exit -> Stream.ofNullable(exit.finishedAt()));
-        Stream<Instant> decision = Stream.ofNullable(end.disruption()).flatMap(each -> Stream.ofNullable(each.time()));
-        return Stream.concat(exits, decision).reduce(end.time(), TerminationLog::later);
+        Stream<Instant> decision =
+                Stream.ofNullable(termination.disruption()).flatMap(each -> Stream.ofNullable(each.time()));
+        return Stream.concat(exits, decision).reduce(termination.time(), TerminationLog::later);
     }
 
-    void count(Termination end, long now) {
-        counts.add(end, now);
+    void count(Termination termination, long now) {
+        counts.add(termination, now);
     }
 
     static Instant later(Instant a, Instant b) {
         return a.isAfter(b) ? a : b;
     }
 
-    void expire(Predicate<String> exists, Predicate<String> hasCgroup, long now) {
+    /** Retires the records, and removes the series, whose pods have been gone for too long. */
+    void expire(Predicate<String> podExists, Predicate<String> hasCgroup, long now) {
         for (int i = records.size() - 1; i >= 0; i--) {
             Kept<Termination> each = records.get(i);
             Duration keptFor = each.value.isSlowDeletion() ? RECENT : RECORDS_KEPT;
-            if (isDetailed(each.value) && each.hasExpired(exists.test(each.value.podUid()), keptFor, now)) {
+            if (isDetailed(each.value) && each.hasExpired(podExists.test(each.value.podUid()), keptFor, now)) {
                 retire(each);
                 isUnsaved = true;
             }
@@ -359,20 +367,20 @@ public final class TerminationLog {
     public State save() {
         isUnsaved = false;
         List<Termination> older =
-                Kept.values(records).filter(end -> !isDetailed(end)).toList();
+                Kept.values(records).filter(each -> !isDetailed(each)).toList();
         return new State(detailed(), older, counts.save(), gaps.all(), clock.save(), scanned.save());
     }
 
-    /** Call before the OOM ledger is restored. */
+    /** Continues a saved log. Call before the OOM ledger is restored. */
     public void restore(State state, long now) {
         clock.restore(state.clock);
         scanned.restore(state.instances);
         gaps.restore(state.gaps);
         lastId = Stream.concat(state.records.stream(), state.olderKills.stream())
-                .map(end -> Objects.requireNonNull(end.id()))
+                .map(each -> Objects.requireNonNull(each.id()))
                 .reduce(0L, Math::max);
-        state.records.forEach(end -> records.add(new Kept<>(end, now)));
-        state.olderKills.forEach(end -> olderKills.add(insert(end, now).id()));
+        state.records.forEach(termination -> records.add(new Kept<>(termination, now)));
+        state.olderKills.forEach(termination -> olderKills.add(insert(termination, now).id()));
         lastRestoredId = lastId;
         trimRecords();
         counts.restore(state.counts, now);

@@ -6,7 +6,7 @@ import io.kubepods.model.kubelet.Workload;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** One series of terminations or evictions. */
+/** One series of terminations or evictions. Its exported value follows its count once scrapers have the old value. */
 final class TerminationSeries {
     final TerminationCount.Key key;
 
@@ -14,7 +14,7 @@ final class TerminationSeries {
     private @Nullable Workload workload;
     private long count;
     private HeldCount held;
-    private Instant last;
+    private Instant lastTime;
 
     TerminationSeries(TerminationCount.Key key) {
         this(new TerminationCount(key, "", null, 0, 0, Instant.EPOCH));
@@ -26,7 +26,7 @@ final class TerminationSeries {
         workload = saved.workload();
         count = saved.count();
         held = new HeldCount(saved.shown());
-        last = saved.last();
+        lastTime = saved.last();
     }
 
     /** The pod of the last termination. */
@@ -34,11 +34,11 @@ final class TerminationSeries {
         return podUid;
     }
 
-    /** @param mayBeScraped true if scrapers may have it from an earlier agent. It must then not rise from 0 again */
-    void add(Termination end, boolean mayBeScraped, WallClock clock) {
-        setWorkload(end.workload());
-        podUid = end.podUid();
-        last = TerminationLog.later(clock.inPast(last), clock.inPast(end.time()));
+    /** Counts a termination. If scrapers may have it from an earlier agent, it is shown at once, without a 0 first. */
+    void add(Termination termination, boolean mayBeScraped, WallClock clock) {
+        setWorkload(termination.workload());
+        podUid = termination.podUid();
+        lastTime = TerminationLog.later(clock.inPast(lastTime), clock.inPast(termination.time()));
         count++;
         if (mayBeScraped) {
             held = new HeldCount(held.shown() + 1);
@@ -50,7 +50,7 @@ final class TerminationSeries {
         return podUid.equals(pod.uid()) && !key.namespace().isEmpty() && setWorkload(pod.workload());
     }
 
-    /** Other labels make a new series. It begins at 0, and gets only what no scrape has seen. */
+    /** Returns true if the workload changes. That makes a new series from 0, with only what no scrape has seen. */
     private boolean setWorkload(@Nullable Workload next) {
         if (next == null || next.equals(workload)) {
             return false;
@@ -63,11 +63,11 @@ final class TerminationSeries {
         return true;
     }
 
-    /** Returns true if a value to export has changed. */
+    /** Lets the exported value follow the count. Returns true if that value or the last time has changed. */
     boolean tick(WallClock clock) {
         // An alert on a time in the future would fire until the clock has caught up.
-        boolean isInFuture = clock.isInFuture(last);
-        last = clock.inPast(last);
+        boolean isInFuture = clock.isInFuture(lastTime);
+        lastTime = clock.inPast(lastTime);
         return held.follow(count, clock.nowNanos()) || isInFuture;
     }
 
@@ -76,6 +76,6 @@ final class TerminationSeries {
     }
 
     TerminationCount toCount() {
-        return new TerminationCount(key, podUid, workload, count, held.shown(), last);
+        return new TerminationCount(key, podUid, workload, count, held.shown(), lastTime);
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Connects the parts of this package for the sampler. */
+/** Finds, records and counts terminations. This is the sampler's entry to the package, and connects its parts. */
 public final class Terminations {
     private final WallClock clock = new WallClock();
     private final TerminationLog log = new TerminationLog(clock);
@@ -39,22 +39,22 @@ public final class Terminations {
                 pods, observations, new Killers(model, handlers, observations, clock), log, clock, recorder);
     }
 
-    /** Call before the model forgets the cgroup. */
+    /** Keeps what is known of a removed cgroup. Call before the model forgets the cgroup. */
     public void removed(Cgroup cgroup) {
         observations.keep(cgroup);
         log.scanned.cgroupRemoved(cgroup.name(), clock.now());
     }
 
-    /** For the OOM ledger. */
+    /** Returns the store to which the OOM ledger adds its incidents. */
     public OomRecords oomRecords() {
         return kills;
     }
 
-    /** Call after the OOM ledger's tick. */
+    /** Records the new OOM kills and terminations. Call after the OOM ledger's tick. */
     public void tick(OomHistory ooms, long now, long wallMillis) {
-        long step = clock.set(now, wallMillis);
-        if (step != 0) {
-            log.noteClockStep(step);
+        long stepMillis = clock.tick(now, wallMillis);
+        if (stepMillis != 0) {
+            log.noteClockStep(stepMillis);
         }
         kills.tick(now);
         detector.tick(ooms, now);
@@ -72,12 +72,15 @@ public final class Terminations {
         return recorder.drainUnreported(Termination::isSettled);
     }
 
-    /** Returns the kills that are younger than this. A kill while no agent ran counts from this agent's start, or no scrape might see it. */
-    public List<Termination> recentKills(Duration length) {
-        Instant since = clock.now().minus(length);
+    /**
+     * Returns the kills that are younger than {@code maxAge}. A kill while no agent ran counts from this agent's start,
+     * or no scrape might see it.
+     */
+    public List<Termination> recentKills(Duration maxAge) {
+        Instant since = clock.now().minus(maxAge);
         boolean hasJustStarted = !clock.wasRunning(since);
         return log.kills().stream()
-                .filter(end -> end.onCurrentClock().time().isAfter(since) || (hasJustStarted && log.isNew(end)))
+                .filter(kill -> kill.onCurrentClock().time().isAfter(since) || (hasJustStarted && log.isNew(kill)))
                 .toList();
     }
 
@@ -98,7 +101,7 @@ public final class Terminations {
 
     /** The sum of the steps of the wall clock that this agent has noticed, in milliseconds. A step forward is positive. */
     public long clockStepsMillis() {
-        return clock.allJumpsMillis();
+        return clock.allStepsMillis();
     }
 
     /** The last known working set of each system service, by the path of its cgroup. */

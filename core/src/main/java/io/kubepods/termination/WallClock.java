@@ -6,56 +6,61 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Says how long ago a timestamp was made, even if the wall clock has been set since. It remembers the last such jump. */
+/**
+ * Says how old a timestamp is, even if the wall clock has been set since. It remembers the last such <i>step</i>. For
+ * example, the clock is set from 10:00 to 11:00. At 11:01, the timestamp 09:59 is 2 minutes old, and not 62.
+ */
 final class WallClock {
-    /** A smaller difference between the two clocks may come from a slow tick. */
-    private static final long JUMP_MILLIS = 10_000;
+    /** The difference between the two clocks above which there was a step. A smaller one may come from a slow tick. */
+    private static final long STEP_THRESHOLD_MILLIS = 10_000;
 
+    /** The longest time from a boot until the runtime reports the containers that it has lost. */
     private static final Duration LONGEST_BOOT = Duration.ofMinutes(10);
 
     private static final long INEXACT_MILLIS = StoppedPod.INEXACT.toMillis();
 
-    /** The same moment on the monotonic clock and the wall clock. */
+    /** The last tick on the monotonic clock. {@link #nowMillis} is the same moment on the wall clock. */
     private long nowNanos;
 
     private long nowMillis;
     private boolean hasTicked;
-    private long firstNanos;
-    /** Positive if the clock was set forward; 0 without a jump. */
-    private long jumpMillis;
+    private long firstTickNanos;
+    /** The last step: positive if the clock was set forward; 0 if there was none. */
+    private long lastStepMillis;
 
-    private long jumpSeenAt;
-    private long allJumpsMillis;
+    private long stepSeenNanos;
+    private long allStepsMillis;
 
-    /** Returns the jump since the last call in milliseconds, or 0. */
-    long set(long nanos, long millis) {
-        long jump = millis - nowMillis - TimeUnit.NANOSECONDS.toMillis(nanos - nowNanos);
-        boolean hasJumped = nowMillis != 0 && Math.abs(jump) > JUMP_MILLIS;
-        if (hasJumped) {
-            jumpMillis = jump;
-            jumpSeenAt = nanos;
-            allJumpsMillis += jump;
+    /** Takes both clocks' times at a tick. Returns the step since the last tick in milliseconds, or 0. */
+    long tick(long nanos, long millis) {
+        long stepMillis = millis - nowMillis - TimeUnit.NANOSECONDS.toMillis(nanos - nowNanos);
+        boolean hasStepped = nowMillis != 0 && Math.abs(stepMillis) > STEP_THRESHOLD_MILLIS;
+        if (hasStepped) {
+            lastStepMillis = stepMillis;
+            stepSeenNanos = nanos;
+            allStepsMillis += stepMillis;
         }
-        firstNanos = hasTicked ? firstNanos : nanos;
+        firstTickNanos = hasTicked ? firstTickNanos : nanos;
         hasTicked = true;
         nowNanos = nanos;
         nowMillis = millis;
-        return hasJumped ? jump : 0;
+        return hasStepped ? stepMillis : 0;
     }
 
-    long allJumpsMillis() {
-        return allJumpsMillis;
+    long allStepsMillis() {
+        return allStepsMillis;
     }
 
+    /** Converts a monotonic time to the wall clock; empty if no tick is known. */
     Optional<Instant> timeAt(long nanos) {
         return nowMillis == 0
                 ? Optional.empty()
                 : Optional.of(now().plusMillis(TimeUnit.NANOSECONDS.toMillis(nanos - nowNanos)));
     }
 
-    /** Returns the last jump if the time is from before it, and otherwise 0. */
-    long jumpSince(Instant time) {
-        return age(time).toMillis() == nowMillis - time.toEpochMilli() - jumpMillis ? jumpMillis : 0;
+    /** Returns the last step if the time is from before that step, and otherwise 0. */
+    long stepMillisSince(Instant time) {
+        return age(time).toMillis() == nowMillis - time.toEpochMilli() - lastStepMillis ? lastStepMillis : 0;
     }
 
     /** The time of the last tick. */
@@ -75,16 +80,16 @@ final class WallClock {
         return time.toEpochMilli() - nowMillis > INEXACT_MILLIS;
     }
 
-    /** A time that fits the clock both before and after the jump gets the lower age. A time that fits neither gets the age 0. */
+    /** Returns a time's age: the lower one if it fits the clock before and after the step; 0 if it fits neither. */
     Duration age(Instant time) {
-        long age = nowMillis - time.toEpochMilli();
-        long byOldClock = age - jumpMillis;
-        boolean fitsOldClock =
-                jumpMillis != 0 && byOldClock >= TimeUnit.NANOSECONDS.toMillis(nowNanos - jumpSeenAt) - JUMP_MILLIS;
+        long ageMillis = nowMillis - time.toEpochMilli();
+        long oldClockAgeMillis = ageMillis - lastStepMillis;
+        long sinceStepMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - stepSeenNanos);
+        boolean fitsOldClock = lastStepMillis != 0 && oldClockAgeMillis >= sinceStepMillis - STEP_THRESHOLD_MILLIS;
         if (isInFuture(time)) {
-            return Duration.ofMillis(fitsOldClock ? byOldClock : 0);
+            return Duration.ofMillis(fitsOldClock ? oldClockAgeMillis : 0);
         }
-        return Duration.ofMillis(fitsOldClock ? Math.min(age, byOldClock) : age);
+        return Duration.ofMillis(fitsOldClock ? Math.min(ageMillis, oldClockAgeMillis) : ageMillis);
     }
 
     boolean isOlder(Instant time, Duration limit) {
@@ -96,7 +101,7 @@ final class WallClock {
         return isInFuture(time) ? now().minus(age(time)) : time;
     }
 
-    /** The same moment on the monotonic clock. */
+    /** Converts a timestamp to the monotonic clock. */
     long nanos(Instant time) {
         return nowNanos - TimeUnit.MILLISECONDS.toNanos(age(time).toMillis());
     }
@@ -109,15 +114,15 @@ final class WallClock {
 
     /** True if this agent was running at that time. */
     boolean wasRunning(Instant time) {
-        return age(time).toMillis() < TimeUnit.NANOSECONDS.toMillis(nowNanos - firstNanos)
-                && (jumpMillis != 0 || !isInFuture(time));
+        return age(time).toMillis() < TimeUnit.NANOSECONDS.toMillis(nowNanos - firstTickNanos)
+                && (lastStepMillis != 0 || !isInFuture(time));
     }
 
     TerminationLog.@Nullable Clock save() {
         return nowMillis == 0 ? null : new TerminationLog.Clock(nowNanos, nowMillis);
     }
 
-    /** Call before the first tick, which then notices a jump since the state was saved. */
+    /** Restores the previous agent's last tick. Call before the first tick, which then notices a step since. */
     void restore(TerminationLog.@Nullable Clock saved) {
         if (saved != null) {
             nowNanos = saved.nanos();
