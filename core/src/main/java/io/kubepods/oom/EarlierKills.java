@@ -1,10 +1,10 @@
 package io.kubepods.oom;
 
-import io.kubepods.oom.OomHistory.Report;
-import io.kubepods.oom.log.OomKill;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.FairShare;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.oom.OomHistory.Report;
+import io.kubepods.oom.log.OomKill;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

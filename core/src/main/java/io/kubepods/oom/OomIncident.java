@@ -1,10 +1,10 @@
 package io.kubepods.oom;
 
-import io.kubepods.oom.log.OomKill;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodMemoryLimit;
+import io.kubepods.oom.log.OomKill;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,5 @@
 package io.kubepods.oom;
 
-import io.kubepods.oom.OomHistory.Report;
-import io.kubepods.oom.log.OomKill;
-import io.kubepods.oom.log.OomKill.Scope;
-import io.kubepods.oom.log.OomMemory;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.CgroupName.Role;
 import io.kubepods.linux.cgroup.Value;
@@ -11,6 +7,10 @@ import io.kubepods.model.kubelet.PodMemoryLimit;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resize;
+import io.kubepods.oom.OomHistory.Report;
+import io.kubepods.oom.log.OomKill;
+import io.kubepods.oom.log.OomKill.Scope;
+import io.kubepods.oom.log.OomMemory;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

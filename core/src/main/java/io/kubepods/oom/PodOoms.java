@@ -1,11 +1,11 @@
 package io.kubepods.oom;
 
-import io.kubepods.oom.OomTotals.Counts;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.SavedPod;
 import io.kubepods.model.kubelet.Workload;
+import io.kubepods.oom.OomTotals.Counts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +119,8 @@ final class PodOoms {
         }
         for (PodOoms other : allPods) {
             if (other.namespace.equals(newNamespace) && other.name.equals(newName)) {
-                byContainer.forEach((container, counts) -> other.container(container).add(counts));
+                byContainer.forEach(
+                        (container, counts) -> other.container(container).add(counts));
                 other.unattributed.add(unattributed);
                 byContainer = other.byContainer;
                 unattributed = other.unattributed;

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param floor the graph of a memory leak that is older than the container's memory history; otherwise null
  */
-public record BeforeTermination(Measurements measured, @Nullable Series floor) {
+public record BeforeTermination(
+        Measurements measured, @Nullable Series floor) {
     /** Supplies the measurements. The default has only those of the exporter, and none of the diagnosis. */
     public interface Source {
         /** Returns the measurements. Runs whenever a record or a graph needs them, also while the container runs. */

@@ -1,11 +1,11 @@
 package io.kubepods.termination;
 
-import io.kubepods.oom.OomHistory;
-import io.kubepods.oom.OomIncident;
 import io.kubepods.measure.history.Timeline;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.oom.OomHistory;
+import io.kubepods.oom.OomIncident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.kubepods.termination;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kubepods.oom.OomHistory;
-import io.kubepods.oom.OomIncident;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.oom.OomHistory;
+import io.kubepods.oom.OomIncident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -2,9 +2,6 @@ package io.kubepods.termination;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.oom.OomRecords;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.history.Timeline;
 import io.kubepods.model.Gaps;
@@ -13,6 +10,9 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resize;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.OomRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.kubepods.termination;
 
-import io.kubepods.oom.OomHistory;
 import io.kubepods.measure.host.OomHandlers;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.oom.OomHistory;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,6 @@ package io.kubepods.termination;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.kubepods.oom.OomIncident;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.Lifecycle.RestartPolicy;
@@ -12,6 +11,7 @@ import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resize;
 import io.kubepods.model.kubelet.Resource;
+import io.kubepods.oom.OomIncident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -211,13 +211,15 @@ public final class Recovery {
         boolean mayHaveFailedProbe = record.disruption() == null
                 && record.containers().stream()
                         .anyMatch(each -> each.lackedCpu() && !each.probes().isEmpty());
-        Measurements.Throttling ownLimit = mayHaveFailedProbe && record.measurements().size() == 1
-                ? record.measurements().getFirst().cpu().own()
-                : null;
+        Measurements.Throttling ownLimit =
+                mayHaveFailedProbe && record.measurements().size() == 1
+                        ? record.measurements().getFirst().cpu().own()
+                        : null;
         if (ownLimit == null || ownLimit.limitCores() == null) {
             return 0;
         }
-        long specMillis = Resource.CPU.limit(spec.container(record.containerName()).resources());
+        long specMillis =
+                Resource.CPU.limit(spec.container(record.containerName()).resources());
         return specMillis <= 0 ? 1 : Long.compare(specMillis, Math.round(Resource.CORE * ownLimit.limitCores()));
     }
 

@@ -238,7 +238,9 @@ final class ScannedPod {
     /** True if the exit is early enough to follow from this decision of the kubelet to stop the container. */
     private boolean isSoonAfter(@Nullable Instant decision, Instant exitTime) {
         return decision != null
-                && Duration.between(decision, exitTime).compareTo(last.lifecycle().timeToStop()) <= 0;
+                && Duration.between(decision, exitTime)
+                                .compareTo(last.lifecycle().timeToStop())
+                        <= 0;
     }
 
     /** Returns why the kubelet has stopped the instance: a lost sandbox or a failed postStart hook; otherwise null. */

@@ -1,10 +1,10 @@
 package io.kubepods.termination;
 
-import io.kubepods.oom.OomHistory;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.oom.OomHistory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.kubepods.termination;
 
-import io.kubepods.oom.OomIncident;
 import io.kubepods.model.FairShare;
 import io.kubepods.model.Gap;
 import io.kubepods.model.Gaps;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.oom.OomIncident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -380,7 +380,8 @@ public final class TerminationLog {
                 .map(each -> Objects.requireNonNull(each.id()))
                 .reduce(0L, Math::max);
         state.records.forEach(termination -> records.add(new Kept<>(termination, now)));
-        state.olderKills.forEach(termination -> olderKills.add(insert(termination, now).id()));
+        state.olderKills.forEach(
+                termination -> olderKills.add(insert(termination, now).id()));
         lastRestoredId = lastId;
         trimRecords();
         counts.restore(state.counts, now);

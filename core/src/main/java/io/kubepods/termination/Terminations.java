@@ -1,7 +1,5 @@
 package io.kubepods.termination;
 
-import io.kubepods.oom.OomHistory;
-import io.kubepods.oom.OomRecords;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.measure.Failures;
 import io.kubepods.measure.history.Timeline;
@@ -10,6 +8,8 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.readers.MemoryReader;
 import io.kubepods.model.kubelet.PodSource;
+import io.kubepods.oom.OomHistory;
+import io.kubepods.oom.OomRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.LiveHeap;
-import io.kubepods.termination.Terminations;
 import io.kubepods.sampler.NodeScenario;
+import io.kubepods.termination.Terminations;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;

@@ -50,8 +50,8 @@ record ExplainCommand(
         Snapshot snapshot = collector.collect(
                 target, options.extras(logSource, collector.clock().instant()));
 
-        Explanation report =
-                withNeededService(judgeAndFix(snapshot, target, options.container)).with(gate);
+        Explanation report = withNeededService(judgeAndFix(snapshot, target, options.container))
+                .with(gate);
         int columns = output.terminal.size().columns();
         return output.print(
                 report,

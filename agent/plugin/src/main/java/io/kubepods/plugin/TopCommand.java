@@ -1,11 +1,11 @@
 package io.kubepods.plugin;
 
+import io.kubepods.diagnosis.report.ContainerOrder;
 import io.kubepods.plugin.answers.TopReport;
 import io.kubepods.plugin.fetch.Collector;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.print.Terminal;
-import io.kubepods.diagnosis.report.ContainerOrder;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

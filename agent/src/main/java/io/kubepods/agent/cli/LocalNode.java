@@ -1,7 +1,7 @@
 package io.kubepods.agent.cli;
 
-import io.kubepods.sampler.NodeSampler;
 import io.kubepods.diagnosis.wiring.Diagnostics;
+import io.kubepods.sampler.NodeSampler;
 
 /** The node of this machine, or the simulated one, for commands that read its files themselves. */
 public interface LocalNode extends AutoCloseable {

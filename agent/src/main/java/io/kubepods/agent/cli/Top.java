@@ -1,8 +1,8 @@
 package io.kubepods.agent.cli;
 
 import io.kubepods.agent.view.TopText;
-import io.kubepods.linux.kernel.TerminalSize;
 import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.linux.kernel.TerminalSize;
 import io.kubepods.sampler.NodeSampler;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
@@ -34,7 +34,8 @@ final class Top {
         TerminalSize size = TerminalSize.ofStandardOutput();
         if (once || size == null) {
             out.print(notice
-                    + TopText.of(readReport.call(), size == null ? TopText.UNLIMITED : size.columns(), Integer.MAX_VALUE));
+                    + TopText.of(
+                            readReport.call(), size == null ? TopText.UNLIMITED : size.columns(), Integer.MAX_VALUE));
             out.flush();
             return;
         }

@@ -38,7 +38,9 @@ public final class AgentClient {
     /** Probes without credentials. Returns true for the status 400, and for any failure but a timeout. */
     private boolean refusesPlainHttp() throws InterruptedException {
         try {
-            return get("/healthz", /* withTls= */ false, /* authorization= */ "").status() == 400;
+            return get("/healthz", /* withTls= */ false, /* authorization= */ "")
+                            .status()
+                    == 400;
         } catch (IOException e) {
             return !(e instanceof SocketTimeoutException);
         }

@@ -2,9 +2,9 @@ package io.kubepods.agent.metrics;
 
 import io.kubepods.agent.metrics.exposition.MetricSource;
 import io.kubepods.agent.metrics.exposition.Scrape;
+import io.kubepods.diagnosis.wiring.Diagnostics;
 import io.kubepods.measure.readers.Extra;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.diagnosis.wiring.Diagnostics;
 import java.util.Set;
 
 /** Collects one sample of the node: first the kernel's numbers, and then the advice, problems and alerts. */

@@ -1,9 +1,9 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.model.Code;
 import io.kubepods.diagnosis.report.AdviceReport.Container;
 import io.kubepods.diagnosis.report.AdviceReport.Setting;
 import io.kubepods.diagnosis.sizing.ResourceSetting.Change;
+import io.kubepods.model.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.diagnosis.report.PodReport;
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.EnforcedFile;
-import io.kubepods.diagnosis.report.PodReport;
 
 /** Says in words how a kernel file compares with the pod's spec. */
 final class AuditSentences {

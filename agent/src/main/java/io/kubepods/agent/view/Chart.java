@@ -1,12 +1,12 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.diagnosis.problems.Problem;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.TerminationReport;
 import io.kubepods.measure.history.Series;
 import io.kubepods.measure.history.Timeline;
 import io.kubepods.model.kubelet.QuantityText;
-import io.kubepods.diagnosis.report.PodReport;
-import io.kubepods.diagnosis.report.TerminationReport;
+import io.kubepods.termination.TerminationCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,7 +118,8 @@ record Chart(
                     .filter(run -> secondsBeforeEnd(run.end()) < Series.SECONDS && ids.add(run.containerId()))
                     .toList();
             long oldestSeconds = runs.stream()
-                    .mapToLong(run -> secondsBeforeEnd(run.end()) + run.workingSetBytes().secondsAgo()[0])
+                    .mapToLong(run ->
+                            secondsBeforeEnd(run.end()) + run.workingSetBytes().secondsAgo()[0])
                     .max()
                     .orElse(0);
             widthSeconds = IntStream.of(60, 120, 240)
@@ -149,7 +150,8 @@ record Chart(
                     newest.requestMillicores(),
                     newest.limitMillicores(),
                     QuantityText::milliCpu);
-            boolean isCurrent = terminations.stream().noneMatch(termination -> termination.time().equals(newest.end()));
+            boolean isCurrent = terminations.stream()
+                    .noneMatch(termination -> termination.time().equals(newest.end()));
             List<Chart> charts = new ArrayList<>(List.of(memory, cpu));
             Series floor = newest.floorBytes();
             if (floor != null) {
@@ -173,7 +175,8 @@ record Chart(
                 @Nullable Long limit,
                 LongFunction<String> format) {
             topValue = 100; // throttling is in percent
-            String throttled = isCpu ? path(Timeline::throttledPercent, /* isAverage= */ true, /* isFilled= */ true) : "";
+            String throttled =
+                    isCpu ? path(Timeline::throttledPercent, /* isAverage= */ true, /* isFilled= */ true) : "";
             topValue = LongStream.concat(
                             runs.stream()
                                     .flatMapToLong(run ->
@@ -196,7 +199,8 @@ record Chart(
                     .toList();
             List<Label> times = IntStream.of(widthSeconds, widthSeconds / 2, 0)
                     .mapToObj(secondsAgo -> new Label(
-                            x(secondsAgo), newest.end().minusSeconds(secondsAgo).toString().substring(11, 19)))
+                            x(secondsAgo),
+                            newest.end().minusSeconds(secondsAgo).toString().substring(11, 19)))
                     .toList();
             return new Chart(
                     title,
@@ -228,7 +232,8 @@ record Chart(
                     marks.add(new Label(
                             x(secondsAgo),
                             hasRoom
-                                    ? mark(termination.cause()
+                                    ? mark(termination
+                                            .cause()
                                             .in(TerminationCause.class)
                                             .orElse(TerminationCause.UNKNOWN))
                                     : ""));
@@ -246,15 +251,19 @@ record Chart(
             String close = isFilled ? "V" + BOTTOM : "";
             for (Timeline run : runs) {
                 Series series = seriesOf.apply(run);
-                long previousSecondsAgo = secondsBeforeEnd(run.end()) + run.workingSetBytes().secondsAgo()[0];
+                long previousSecondsAgo =
+                        secondsBeforeEnd(run.end()) + run.workingSetBytes().secondsAgo()[0];
                 boolean hasStartedShape = false;
                 for (int i = 0; i < series.size(); i++) {
                     long secondsAgo = secondsBeforeEnd(run.end()) + series.secondsAgo()[i];
-                    long fromSecondsAgo = isAverage ? Math.max(secondsAgo, Math.min(previousSecondsAgo, secondsAgo + SPAN_SECONDS)) : secondsAgo;
+                    long fromSecondsAgo = isAverage
+                            ? Math.max(secondsAgo, Math.min(previousSecondsAgo, secondsAgo + SPAN_SECONDS))
+                            : secondsAgo;
                     long y = y(series.values()[i]);
                     if (secondsAgo <= widthSeconds) {
                         if (!hasStartedShape || (isAverage && fromSecondsAgo < previousSecondsAgo)) {
-                            path.append(hasStartedShape ? close : "").append("M" + x(fromSecondsAgo) + " " + (isFilled ? BOTTOM : y));
+                            path.append(hasStartedShape ? close : "")
+                                    .append("M" + x(fromSecondsAgo) + " " + (isFilled ? BOTTOM : y));
                         }
                         path.append(isAverage ? "V" + y + "H" + x(secondsAgo) : "L" + x(secondsAgo) + " " + y);
                         hasStartedShape = true;

@@ -1,9 +1,9 @@
 package io.kubepods.agent.view;
 
 import io.kubepods.diagnosis.problems.HumanUnits;
+import io.kubepods.diagnosis.report.PodReport;
 import io.kubepods.measure.throttling.Delay;
 import io.kubepods.measure.throttling.DelayEstimator;
-import io.kubepods.diagnosis.report.PodReport;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

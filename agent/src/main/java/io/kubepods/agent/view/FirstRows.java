@@ -2,10 +2,10 @@ package io.kubepods.agent.view;
 
 import io.kubepods.agent.server.http.Request;
 import io.kubepods.agent.server.http.Response;
-import io.kubepods.model.Code;
 import io.kubepods.diagnosis.report.ContainerOrder;
 import io.kubepods.diagnosis.report.ContainerReport;
 import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.model.Code;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

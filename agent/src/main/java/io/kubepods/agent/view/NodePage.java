@@ -3,12 +3,12 @@ package io.kubepods.agent.view;
 import io.kubepods.agent.server.http.Response;
 import io.kubepods.diagnosis.problems.HumanUnits;
 import io.kubepods.diagnosis.problems.Problem;
-import io.kubepods.model.FairShare;
 import io.kubepods.diagnosis.report.AlertReport;
 import io.kubepods.diagnosis.report.ContainerOrder;
 import io.kubepods.diagnosis.report.ContainerReport;
 import io.kubepods.diagnosis.report.NodeReport;
 import io.kubepods.diagnosis.report.TerminationReport;
+import io.kubepods.model.FairShare;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -61,8 +61,10 @@ record NodePage(
                 .filter(row -> row.problems().stream().anyMatch(each -> each.time() != null))
                 .forEach(row -> pods.add(row.podPath()));
         List<TerminationReport.Entry> last = new ArrayList<>(ends.terminations());
-        last.removeIf(termination -> !query.matches(termination.namespace(), termination.podPath()) || !pods.add(termination.podPath()));
-        FairShare.<TerminationReport.Entry>byNamespace(termination -> Objects.requireNonNullElse(termination.namespace(), ""))
+        last.removeIf(termination ->
+                !query.matches(termination.namespace(), termination.podPath()) || !pods.add(termination.podPath()));
+        FairShare.<TerminationReport.Entry>byNamespace(
+                        termination -> Objects.requireNonNullElse(termination.namespace(), ""))
                 .trim(last, MAX_TERMINATIONS);
         return last;
     }

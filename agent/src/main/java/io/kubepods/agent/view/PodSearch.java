@@ -1,16 +1,16 @@
 package io.kubepods.agent.view;
 
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.Terminations;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.reporter.PodReporter;
+import io.kubepods.diagnosis.wiring.Diagnostics;
+import io.kubepods.diagnosis.wiring.Reports;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.readers.Extra;
-import io.kubepods.diagnosis.report.PodReport;
-import io.kubepods.diagnosis.report.reporter.PodReporter;
 import io.kubepods.sampler.NodeSampler;
-import io.kubepods.diagnosis.wiring.Diagnostics;
-import io.kubepods.diagnosis.wiring.Reports;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.Terminations;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -58,7 +58,9 @@ public final class PodSearch {
         Map<String, List<Termination>> terminated = terminations.log().detailed().stream()
                 .filter(termination -> !termination.pod().isEmpty())
                 .collect(Collectors.groupingBy(
-                        termination -> termination.namespace() + "/" + termination.pod(), LinkedHashMap::new, Collectors.toList()));
+                        termination -> termination.namespace() + "/" + termination.pod(),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         List<String> pods = parts.length > 3 ? List.of() : matching(running.keySet(), terminated.keySet(), parts);
         if (pods.size() > 1) {
             throw ambiguous(asked, pods);
@@ -81,10 +83,13 @@ public final class PodSearch {
             if (ends.isEmpty()) {
                 throw notFound("container " + onlyContainer + " of " + pods.getFirst(), asked, pods, "");
             }
-            return reports.withAlerts(node -> PodReporter.ended(node, ends, onlyContainer, terminations), onlyContainer);
+            return reports.withAlerts(
+                    node -> PodReporter.ended(node, ends, onlyContainer, terminations), onlyContainer);
         }
         PodReport report = reports.withAlerts(
-                node -> PodReporter.report(node, pod, onlyContainer, terminations).listening(reports.listeners(pod)), onlyContainer);
+                node -> PodReporter.report(node, pod, onlyContainer, terminations)
+                        .listening(reports.listeners(pod)),
+                onlyContainer);
         boolean isUnknownContainer = onlyContainer != null
                 && report.containers().isEmpty()
                 && report.restarts().isEmpty()

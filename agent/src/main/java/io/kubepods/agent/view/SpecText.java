@@ -1,8 +1,8 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.diagnosis.report.PodReport;
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.model.kubelet.Resize;
-import io.kubepods.diagnosis.report.PodReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -124,7 +124,8 @@ public final class SpecText {
                     .orElse(0);
             format.append("  %-").append(width).append('s');
         }
-        rows.forEach(row -> addLine(String.format(format.toString(), row.toArray()).stripTrailing()));
+        rows.forEach(
+                row -> addLine(String.format(format.toString(), row.toArray()).stripTrailing()));
     }
 
     private static boolean isDifferent(PodReport.FileCheck file) {

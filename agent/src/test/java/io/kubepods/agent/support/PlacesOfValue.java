@@ -2,8 +2,8 @@ package io.kubepods.agent.support;
 
 import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.diagnosis.problems.Edit;
-import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.model.kubelet.QuantityText;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

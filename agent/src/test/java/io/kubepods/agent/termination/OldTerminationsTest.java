@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.view.PodSearch;
-import io.kubepods.termination.TerminationLog;
 import io.kubepods.model.Gap;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.termination.TerminationLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -7,9 +7,9 @@ import static io.kubepods.PlainNode.uid;
 
 import io.kubepods.PlainNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
+import io.kubepods.model.kubelet.Pod;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCount;
-import io.kubepods.model.kubelet.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

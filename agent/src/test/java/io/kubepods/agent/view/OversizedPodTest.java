@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.PodsFileScenario;
-import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.measure.audit.EnforcedFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

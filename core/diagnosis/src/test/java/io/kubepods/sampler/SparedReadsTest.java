@@ -9,14 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomNode;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.IoStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.Recheck;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.readers.Extra;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

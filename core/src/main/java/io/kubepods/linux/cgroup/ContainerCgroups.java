@@ -45,7 +45,8 @@ public abstract class ContainerCgroups {
     /** The level with the smaller quota; the inner one if both are equal or there is no quota. */
     public Cgroup cpuLevel() {
         CpuMax outer = cgroup.sample().cpuMax();
-        boolean isOuterStricter = outer.hasQuota() && !(processes().sample().cpuMax().cores() <= outer.cores());
+        boolean isOuterStricter =
+                outer.hasQuota() && !(processes().sample().cpuMax().cores() <= outer.cores());
         return isOuterStricter ? cgroup : processes();
     }
 

@@ -18,6 +18,7 @@ public final class KernelDirectory {
 
     /** True if the descriptor is to stay open after the first use. */
     final boolean isBound;
+
     int descriptor = CLOSED;
 
     /** A directory whose descriptor does not stay open. For directories that are read rarely. */

@@ -35,8 +35,8 @@ public final class InitProcessReader {
     static final String OPEN_FILES = "Max open files #";
 
     /** The order in which processes are preferred. A container inside the container also has a process number 1, in a deeper namespace. */
-    private static final Comparator<Candidate> BEST_FIRST = Comparator.comparing((Candidate c) -> !c.status.isInit())
-            .thenComparingInt(c -> c.status.namespaces());
+    private static final Comparator<Candidate> BEST_FIRST =
+            Comparator.comparing((Candidate c) -> !c.status.isInit()).thenComparingInt(c -> c.status.namespaces());
 
     private record Candidate(int pid, ProcessStatus status) {}
 

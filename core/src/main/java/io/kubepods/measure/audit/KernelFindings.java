@@ -88,6 +88,7 @@ final class KernelFindings {
 
     static boolean isLimitFarAboveRequest(ContainerSpec container) {
         long limit = container.limits().memoryBytes();
-        return limit > 0 && limit / FAR_ABOVE_FACTOR >= Math.max(0, container.requests().memoryBytes());
+        return limit > 0
+                && limit / FAR_ABOVE_FACTOR >= Math.max(0, container.requests().memoryBytes());
     }
 }

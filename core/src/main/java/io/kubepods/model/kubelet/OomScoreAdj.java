@@ -57,8 +57,9 @@ public final class OomScoreAdj {
         long podShare = shareOfPodLevel(pod);
         long adjustment = adjustmentFor(requestBytes(container) + podShare, memoryCapacity);
         if (container.sidecar()) {
-            OptionalLong leastRequest =
-                    pod.containers().stream().mapToLong(OomScoreAdj::requestBytes).min();
+            OptionalLong leastRequest = pod.containers().stream()
+                    .mapToLong(OomScoreAdj::requestBytes)
+                    .min();
             if (leastRequest.isPresent()) {
                 adjustment = Math.min(adjustment, adjustmentFor(leastRequest.getAsLong() + podShare, memoryCapacity));
             }

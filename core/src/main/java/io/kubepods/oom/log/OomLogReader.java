@@ -1,10 +1,10 @@
 package io.kubepods.oom.log;
 
-import io.kubepods.oom.log.OomKill.Role;
-import io.kubepods.oom.log.OomKill.Scope;
 import io.kubepods.linux.kernel.Errno;
 import io.kubepods.linux.kernel.ErrorCounts;
 import io.kubepods.linux.kernel.KernelLog;
+import io.kubepods.oom.log.OomKill.Role;
+import io.kubepods.oom.log.OomKill.Scope;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

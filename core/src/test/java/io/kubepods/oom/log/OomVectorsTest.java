@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.oom.log.OomKill.Role;
-import io.kubepods.oom.log.OomKill.Scope;
 import io.kubepods.linux.cgroup.CgroupName;
 import io.kubepods.linux.cgroup.Value;
+import io.kubepods.oom.log.OomKill.Role;
+import io.kubepods.oom.log.OomKill.Scope;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;

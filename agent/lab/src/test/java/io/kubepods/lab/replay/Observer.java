@@ -2,6 +2,7 @@ package io.kubepods.lab.replay;
 
 import io.kubepods.agent.kubernetes.pods.PodEvents.PodEvent;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.tracking.OngoingProblem;
 import io.kubepods.lab.exam.Expectation;
 import io.kubepods.lab.exam.Grade;
 import io.kubepods.lab.exam.Trouble;
@@ -10,7 +11,6 @@ import io.kubepods.plugin.answers.Gate;
 import io.kubepods.plugin.fetch.RolloutCollector;
 import io.kubepods.plugin.fetch.Target;
 import io.kubepods.plugin.print.PluginTexts;
-import io.kubepods.diagnosis.tracking.OngoingProblem;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

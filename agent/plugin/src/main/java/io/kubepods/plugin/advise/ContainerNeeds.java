@@ -3,8 +3,8 @@ package io.kubepods.plugin.advise;
 import static io.kubepods.model.kubelet.Quantities.ABSENT;
 
 import io.kubepods.diagnosis.problems.Raise;
-import io.kubepods.model.kubelet.Resource;
 import io.kubepods.diagnosis.report.AdviceReport;
+import io.kubepods.model.kubelet.Resource;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;

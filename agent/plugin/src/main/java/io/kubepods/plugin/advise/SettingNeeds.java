@@ -3,10 +3,10 @@ package io.kubepods.plugin.advise;
 import static io.kubepods.model.kubelet.Quantities.ABSENT;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
-import io.kubepods.model.kubelet.Resource;
 import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.report.AdviceReport;
 import io.kubepods.diagnosis.sizing.ResourceSetting;
+import io.kubepods.model.kubelet.Resource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.kubepods.plugin.advise;
 
-import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.diagnosis.sizing.Recommendation;
+import io.kubepods.plugin.fetch.Coverage;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

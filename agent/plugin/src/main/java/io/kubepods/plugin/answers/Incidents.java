@@ -3,11 +3,11 @@ package io.kubepods.plugin.answers;
 import io.kubepods.agent.view.ReportedProblems;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.ProblemLine;
-import io.kubepods.oom.OomCause;
-import io.kubepods.termination.TerminatedContainer;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.diagnosis.report.IncidentReport;
+import io.kubepods.diagnosis.report.PodName;
+import io.kubepods.diagnosis.report.TerminationReport;
 import io.kubepods.model.Code;
+import io.kubepods.oom.OomCause;
 import io.kubepods.plugin.check.JudgedTermination;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;
@@ -15,9 +15,9 @@ import io.kubepods.plugin.judge.Judge;
 import io.kubepods.plugin.judge.PodInputs;
 import io.kubepods.plugin.judge.Verdict;
 import io.kubepods.plugin.judge.Verdicts;
-import io.kubepods.diagnosis.report.IncidentReport;
-import io.kubepods.diagnosis.report.PodName;
-import io.kubepods.diagnosis.report.TerminationReport;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +51,9 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
                     node,
                     end.namespace(),
                     end.pod(),
-                    end.containers().stream().map(TerminatedContainer::container).toList(),
+                    end.containers().stream()
+                            .map(TerminatedContainer::container)
+                            .toList(),
                     end.cause(),
                     end.oomCause(),
                     end.sentence() + (end.suspicion() == null ? "" : " Suspicion: " + end.suspicion()),
@@ -70,7 +72,9 @@ public record Incidents(Instant since, Coverage coverage, List<Incident> inciden
                     pod.node(),
                     pod.name().namespace(),
                     pod.name().name(),
-                    end.containers().stream().map(TerminatedContainer::container).toList(),
+                    end.containers().stream()
+                            .map(TerminatedContainer::container)
+                            .toList(),
                     Code.of(end.cause()),
                     null,
                     ProblemLine.withoutFix(problem),

@@ -1,13 +1,13 @@
 package io.kubepods.plugin.answers;
 
 import io.kubepods.agent.kubernetes.pods.QuantityReader;
-import io.kubepods.termination.TerminationCause;
-import io.kubepods.plugin.fetch.Snapshot;
-import io.kubepods.plugin.objects.Api;
-import io.kubepods.plugin.objects.Described;
 import io.kubepods.diagnosis.report.ContainerOrder;
 import io.kubepods.diagnosis.report.ContainerReport;
 import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.plugin.fetch.Snapshot;
+import io.kubepods.plugin.objects.Api;
+import io.kubepods.plugin.objects.Described;
+import io.kubepods.termination.TerminationCause;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -2,13 +2,13 @@ package io.kubepods.plugin.answers;
 
 import io.kubepods.diagnosis.problems.ObjectRef;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.report.AlertReport;
 import io.kubepods.plugin.check.log.ContainerLog;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Selection;
 import io.kubepods.plugin.fetch.Snapshot;
 import io.kubepods.plugin.judge.Judge;
 import io.kubepods.plugin.judge.Verdicts;
-import io.kubepods.diagnosis.report.AlertReport;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

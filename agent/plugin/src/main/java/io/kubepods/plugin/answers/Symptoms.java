@@ -96,9 +96,8 @@ final class Symptoms {
             boolean followsPods = PluginCatalogue.has(problem, Trait.FOLLOWS_PODS)
                     && all.stream().anyMatch(each -> each.workload.equals(subject) || mayOwn(subject, each.subject));
             if (!followsPods) {
-                boolean isDown = !readyWorkloads.contains(subject)
-                        && !subject.kind().endsWith("Job")
-                        && !problem.hasSuspicion();
+                boolean isDown =
+                        !readyWorkloads.contains(subject) && !subject.kind().endsWith("Job") && !problem.hasSuspicion();
                 all.add(new Symptom(subject, subject, /* node= */ "", problem, isDown));
             }
         }

@@ -6,13 +6,13 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.texts;
 
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.checks.termination.Stopped;
-import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Event;
 import io.kubepods.plugin.objects.Events;
+import io.kubepods.termination.TerminatedContainer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

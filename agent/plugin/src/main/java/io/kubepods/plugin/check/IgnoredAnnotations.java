@@ -40,9 +40,11 @@ final class IgnoredAnnotations implements PodCheck {
                 .flatMap(owner -> owner.json().at("/metadata/annotations").propertyNames().stream());
         return Stream.concat(
                 own.propertyNames().stream()
-                        .flatMap(key ->
-                                resembledKey(key).filter(right -> !own.has(right)).map(right -> misspelt(key, right))),
-                keysOfOwners.distinct()
+                        .flatMap(key -> resembledKey(key)
+                                .filter(right -> !own.has(right))
+                                .map(right -> misspelt(key, right))),
+                keysOfOwners
+                        .distinct()
                         .flatMap(key -> resembledKey(key)
                                 .filter(right -> !own.has(right))
                                 .map(right -> misplaced(key, right, workload))));

@@ -1,8 +1,8 @@
 package io.kubepods.plugin.check;
 
 import io.kubepods.diagnosis.problems.Problem;
-import io.kubepods.termination.Termination;
 import io.kubepods.diagnosis.report.TerminationReport;
+import io.kubepods.termination.Termination;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 

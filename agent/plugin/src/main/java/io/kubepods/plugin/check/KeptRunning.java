@@ -46,7 +46,8 @@ final class KeptRunning implements PodCheck {
                 || running.isEmpty()) {
             return Stream.empty();
         }
-        boolean isStuck = pod.isOlder(lastExitAt, STUCK_AFTER) && running.stream().allMatch(known.activity()::isIdle);
+        boolean isStuck =
+                pod.isOlder(lastExitAt, STUCK_AFTER) && running.stream().allMatch(known.activity()::isIdle);
         String names = HumanUnits.listed(running);
         return Stream.of(KEPT_RUNNING
                 .problem(

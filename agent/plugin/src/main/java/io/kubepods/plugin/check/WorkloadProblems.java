@@ -228,10 +228,13 @@ public final class WorkloadProblems {
         }
         Instant lastRun = Api.time(status, "lastScheduleTime");
         Events sinceLastRun = lastRun == null ? events : events.since(lastRun.plusSeconds(1));
-        Instant created =
-                sinceLastRun.withReason("SuccessfulCreate").newest().map(Event::last).orElse(Instant.MIN);
-        Events obstacles = sinceLastRun.withReason(
-                        "FailedCreate", "MissSchedule", "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone")
+        Instant created = sinceLastRun
+                .withReason("SuccessfulCreate")
+                .newest()
+                .map(Event::last)
+                .orElse(Instant.MIN);
+        Events obstacles = sinceLastRun
+                .withReason("FailedCreate", "MissSchedule", "UnparseableSchedule", "InvalidSchedule", "UnknownTimeZone")
                 .where(event -> event.last().isAfter(created));
         Optional<Problem> hanging = HangingJob.of(workload, jobs, now);
         if (hanging.isPresent()) {
@@ -254,8 +257,8 @@ public final class WorkloadProblems {
     private void addRecentRefusal(String state) {
         lastRefusal()
                 .filter(event -> event.last().plus(LONGEST_BACKOFF).isAfter(now))
-                .ifPresent(
-                        event -> addCannotCreate(event.message(), event.quote(now).sentence(), state));
+                .ifPresent(event ->
+                        addCannotCreate(event.message(), event.quote(now).sentence(), state));
     }
 
     /** Returns the newest FailedCreate, unless a pod was created in a later second. Both can happen in one second. */

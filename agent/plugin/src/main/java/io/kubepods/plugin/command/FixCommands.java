@@ -27,7 +27,8 @@ public final class FixCommands {
     /** Returns the problem with the commands that need no template: to undo, to delete, or to set a strategy. */
     public static Problem forActions(Problem problem) {
         return problem.toBuilder()
-                .commands(problem.steps().stream().flatMap(FixCommands::commandOf).toList())
+                .commands(
+                        problem.steps().stream().flatMap(FixCommands::commandOf).toList())
                 .build();
     }
 

@@ -42,7 +42,8 @@ final class OptionCommand {
             return Optional.empty();
         }
         JsonNode spec = container.spec();
-        boolean isSetAtMostOnce = spec.toString().indexOf(option) == spec.toString().lastIndexOf(option);
+        boolean isSetAtMostOnce =
+                spec.toString().indexOf(option) == spec.toString().lastIndexOf(option);
         return changeInVariable(container, edit)
                 .or(() -> changeInArgument(container, edit))
                 .filter(_ -> isSetAtMostOnce)

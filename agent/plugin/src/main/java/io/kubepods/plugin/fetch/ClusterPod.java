@@ -5,10 +5,10 @@ import static io.kubepods.agent.kubernetes.kube.KubernetesJson.objects;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.kubernetes.pods.PodReader;
+import io.kubepods.diagnosis.report.PodName;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Workload;
-import io.kubepods.diagnosis.report.PodName;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;

@@ -2,14 +2,14 @@ package io.kubepods.plugin.fetch;
 
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
-import io.kubepods.plugin.check.service.Service;
-import io.kubepods.plugin.fetch.Snapshot.OnNode;
-import io.kubepods.plugin.objects.ApiPod;
-import io.kubepods.plugin.objects.Events;
 import io.kubepods.diagnosis.report.AlertReport;
 import io.kubepods.diagnosis.report.ContainerReport;
 import io.kubepods.diagnosis.report.NodeReport;
 import io.kubepods.diagnosis.report.TerminationReport;
+import io.kubepods.plugin.check.service.Service;
+import io.kubepods.plugin.fetch.Snapshot.OnNode;
+import io.kubepods.plugin.objects.ApiPod;
+import io.kubepods.plugin.objects.Events;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

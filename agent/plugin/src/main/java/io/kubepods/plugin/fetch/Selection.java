@@ -1,7 +1,7 @@
 package io.kubepods.plugin.fetch;
 
-import io.kubepods.model.Gap;
 import io.kubepods.diagnosis.report.PodName;
+import io.kubepods.model.Gap;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

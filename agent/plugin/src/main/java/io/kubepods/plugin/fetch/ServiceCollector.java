@@ -1,6 +1,7 @@
 package io.kubepods.plugin.fetch;
 
 import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.report.PodReport;
 import io.kubepods.plugin.check.service.Backend;
 import io.kubepods.plugin.check.service.Service;
 import io.kubepods.plugin.check.service.ServiceProblems;
@@ -10,7 +11,6 @@ import io.kubepods.plugin.objects.Api;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Events;
-import io.kubepods.diagnosis.report.PodReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,12 @@
 package io.kubepods.plugin.fetch;
 
 import io.kubepods.diagnosis.problems.ObjectRef;
+import io.kubepods.diagnosis.report.AlertReport;
+import io.kubepods.diagnosis.report.ContainerReport;
+import io.kubepods.diagnosis.report.IncidentReport;
+import io.kubepods.diagnosis.report.NodeReport;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.TerminationReport;
 import io.kubepods.plugin.check.Related;
 import io.kubepods.plugin.check.log.ContainerLog;
 import io.kubepods.plugin.check.service.Services;
@@ -11,12 +17,6 @@ import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Described;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.plugin.objects.Inventory;
-import io.kubepods.diagnosis.report.AlertReport;
-import io.kubepods.diagnosis.report.ContainerReport;
-import io.kubepods.diagnosis.report.IncidentReport;
-import io.kubepods.diagnosis.report.NodeReport;
-import io.kubepods.diagnosis.report.PodReport;
-import io.kubepods.diagnosis.report.TerminationReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,9 @@ package io.kubepods.plugin.fetch;
 import static io.kubepods.agent.kubernetes.kube.KubernetesJson.text;
 
 import io.kubepods.agent.view.Routes;
+import io.kubepods.diagnosis.report.IncidentReport;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.report.TerminationReport;
 import io.kubepods.model.kubelet.Workload;
 import io.kubepods.plugin.check.service.Service;
 import io.kubepods.plugin.check.service.Services;
@@ -13,9 +16,6 @@ import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import io.kubepods.plugin.objects.Events;
 import io.kubepods.plugin.objects.Requirement;
-import io.kubepods.diagnosis.report.IncidentReport;
-import io.kubepods.diagnosis.report.PodReport;
-import io.kubepods.diagnosis.report.TerminationReport;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -233,7 +233,8 @@ final class TargetCollector {
                 .filter(end -> namespace.equals(end.namespace()) && !end.time().isBefore(since))
                 .map(end -> String.valueOf(end.pod()))
                 .filter(pod -> target.mayHaveOwned(pod)
-                        && targetPods.others.stream().noneMatch(other -> other.pod().equals(pod)))
+                        && targetPods.others.stream()
+                                .noneMatch(other -> other.pod().equals(pod)))
                 .toList();
     }
 

@@ -48,7 +48,8 @@ final class WorkloadCollector {
         if (!selection.labels().isEmpty() || !selection.node().isEmpty()) {
             return;
         }
-        addWithEvents("Job", jobs.stream().filter(WorkloadCollector::isUnfinished).toList());
+        addWithEvents(
+                "Job", jobs.stream().filter(WorkloadCollector::isUnfinished).toList());
         list(
                 AutoscalerProblems.AUTOSCALER,
                 autoscaler -> AutoscalerProblems.of(autoscaler, now)

@@ -88,7 +88,8 @@ public final class PortForward implements WebSocket.Listener, AutoCloseable {
             Thread.sleep(1);
         }
         // After a failure, receive() has the reason.
-        open.send(ByteBuffer.allocate(1 + data.length).put(DATA_CHANNEL).put(data).flip());
+        open.send(
+                ByteBuffer.allocate(1 + data.length).put(DATA_CHANNEL).put(data).flip());
     }
 
     public ByteBuffer receive(Duration timeout) throws IOException, InterruptedException {

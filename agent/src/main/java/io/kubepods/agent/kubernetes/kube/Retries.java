@@ -48,7 +48,9 @@ final class Retries {
         if (failure.reason() == ApiException.Reason.CONNECTION) {
             for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
                 if (cause instanceof EOFException
-                        || BROKEN_CONNECTION.matcher(String.valueOf(cause.getMessage())).find()) {
+                        || BROKEN_CONNECTION
+                                .matcher(String.valueOf(cause.getMessage()))
+                                .find()) {
                     return Optional.of(AFTER_BROKEN_CONNECTION);
                 }
             }

@@ -21,8 +21,8 @@ record DiskThresholds(Map<Signal, List<EvictionThreshold>> known, boolean enforc
     static DiskThresholds read(JsonNode nodeStatus, JsonNode config) {
         Map<Signal, List<EvictionThreshold>> known = new EnumMap<>(Signal.class);
         long capacityBytes = QuantityReader.bytes(nodeStatus.path("capacity").path(StorageSpecReader.RESOURCE));
-        long withheldBytes =
-                capacityBytes - QuantityReader.bytes(nodeStatus.path("allocatable").path(StorageSpecReader.RESOURCE));
+        long withheldBytes = capacityBytes
+                - QuantityReader.bytes(nodeStatus.path("allocatable").path(StorageSpecReader.RESOURCE));
         if (config.isObject()) {
             for (Signal signal : Signal.values()) {
                 known.put(

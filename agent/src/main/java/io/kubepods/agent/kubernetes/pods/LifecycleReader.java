@@ -61,7 +61,13 @@ public final class LifecycleReader {
         int failureThreshold = probe.path("failureThreshold").asInt(3);
         long withinSeconds = delaySeconds + (long) Math.max(timeoutSeconds, periodSeconds) * failureThreshold;
         return new Lifecycle.Probe(
-                container, type, timeoutSeconds, type.equals("startup") ? withinSeconds : null, delaySeconds, periodSeconds, failureThreshold);
+                container,
+                type,
+                timeoutSeconds,
+                type.equals("startup") ? withinSeconds : null,
+                delaySeconds,
+                periodSeconds,
+                failureThreshold);
     }
 
     private static Lifecycle.Container container(JsonNode pod, JsonNode container) {

@@ -90,7 +90,8 @@ final class NodeStatusReader {
     }
 
     private void read() throws IOException, InterruptedException {
-        Node node = client.call(RBAC_RULE, TIMEOUT, api -> api.nodes().withName(nodeName).require());
+        Node node = client.call(
+                RBAC_RULE, TIMEOUT, api -> api.nodes().withName(nodeName).require());
         if (node.getStatus() != null) {
             JsonNode status = JsonMapper.shared().valueToTree(node.getStatus()); // read like a node in a pods file
             String address = text(find(status, "addresses", "type", "InternalIP"), "address");

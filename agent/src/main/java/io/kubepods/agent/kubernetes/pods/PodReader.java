@@ -178,7 +178,8 @@ public final class PodReader {
                 JsonNode state = container.path("state");
                 JsonNode terminated = state.path("terminated");
                 JsonNode spec = LifecycleReader.named(podSpec, text(container, "name"), "containers", "initContainers");
-                imageChars += image(container).length() + text(container, "imageID").length();
+                imageChars +=
+                        image(container).length() + text(container, "imageID").length();
                 boolean withImage = imageChars <= PodLimits.ALL_IMAGES;
                 // Adds terminated instances first, so that the current one wins if an id appears twice.
                 JsonNode previous = container.path("lastState").path("terminated");

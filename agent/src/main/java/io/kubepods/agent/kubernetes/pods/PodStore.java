@@ -285,7 +285,8 @@ class PodStore implements PodSource {
 
     private void choosePodFor(String uid) {
         List<Claim> ofUid = claimsByUid.get(uid);
-        setChosenPod(uid, ofUid == null ? null : Collections.min(ofUid, PRECEDENCE).pod());
+        setChosenPod(
+                uid, ofUid == null ? null : Collections.min(ofUid, PRECEDENCE).pod());
     }
 
     private void setChosenPod(String uid, @Nullable Pod pod) {

@@ -64,7 +64,9 @@ final class ReadinessReader {
             Instant startedAt = instant(state.path("running"), "startedAt");
             if (state.has("waiting")) {
                 found.add(unreadyWhileWaiting(container, lastChange));
-            } else if (startedAt != null && !mustTerminate && !container.path("ready").asBoolean(true)) {
+            } else if (startedAt != null
+                    && !mustTerminate
+                    && !container.path("ready").asBoolean(true)) {
                 found.add(unreadyWhileRunning(spec, since, startedAt));
             }
             boolean isDone = mustTerminate
@@ -98,7 +100,8 @@ final class ReadinessReader {
 
     private static Unready unreadyWhileRunning(JsonNode spec, Instant since, Instant startedAt) {
         // After a kill by the kubelet, the condition changes only when the next instance runs.
-        int probeDelaySeconds = spec.path("readinessProbe").path("initialDelaySeconds").asInt(0);
+        int probeDelaySeconds =
+                spec.path("readinessProbe").path("initialDelaySeconds").asInt(0);
         if (since.isAfter(startedAt.plusSeconds(STATUS_DELAY_SECONDS).plusSeconds(probeDelaySeconds))) {
             return new Unready(text(spec, "name"), null, since, since); // it has been ready
         }

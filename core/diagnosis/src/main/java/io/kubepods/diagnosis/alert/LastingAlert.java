@@ -68,7 +68,9 @@ final class LastingAlert implements AlertMachine {
             closesAt = closesAt.plus(times.until(now));
             times = times.notAfter(now);
         }
-        if (pod.hasEnded() || pod.hasOtherLimits(limits) || (labels != null && isAcceptedOrRequestChanged(labels, pod))) {
+        if (pod.hasEnded()
+                || pod.hasOtherLimits(limits)
+                || (labels != null && isAcceptedOrRequestChanged(labels, pod))) {
             state = State.OVER;
         } else if (pod.isUnknown()) {
             if (!isOpen()) {

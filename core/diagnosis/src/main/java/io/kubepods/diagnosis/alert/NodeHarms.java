@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.kubepods.diagnosis.problems.Alert;
 import io.kubepods.diagnosis.problems.ProblemHistory;
 import io.kubepods.diagnosis.problems.Trigger;
+import io.kubepods.measure.node.NodeState;
 import io.kubepods.oom.OomCause;
 import io.kubepods.termination.Shortage;
 import io.kubepods.termination.Termination;
-import io.kubepods.measure.node.NodeState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -42,7 +42,8 @@ public final class NodeHarms {
             }
         }
         long leftBytes = node.memory().untilEviction();
-        if (leftBytes >= 0 && leftBytes < LEFT_UNTIL_EVICTION * node.status().capacity().memoryBytes()) {
+        if (leftBytes >= 0
+                && leftBytes < LEFT_UNTIL_EVICTION * node.status().capacity().memoryBytes()) {
             harms.add(lastingHarm(NEAR_EVICTION, /* problem= */ ""));
         }
         impairments.forEach(each -> harms.add(lastingHarm(IMPAIRED, each)));

@@ -94,8 +94,8 @@ public final class OpenAlerts {
 
     private void updateLasting(List<Harm.Lasting> harms, Instant now) {
         Map<AlertKey, Harm.Lasting> worstByKey = new LinkedHashMap<>();
-        harms.forEach(harm ->
-                worstByKey.merge(AlertKey.of(harm), harm, BinaryOperator.maxBy(Comparator.comparingInt(Harm::severity))));
+        harms.forEach(harm -> worstByKey.merge(
+                AlertKey.of(harm), harm, BinaryOperator.maxBy(Comparator.comparingInt(Harm::severity))));
         for (LastingAlert alert : ofType(LastingAlert.class, machines)) {
             advance(alert, worstByKey.remove(alert.key()), now);
         }
@@ -116,7 +116,8 @@ public final class OpenAlerts {
         }
     }
 
-    private void updateTerminations(List<Harm.Terminated> harms, Set<Long> recordedIds, Instant opensFrom, Instant now) {
+    private void updateTerminations(
+            List<Harm.Terminated> harms, Set<Long> recordedIds, Instant opensFrom, Instant now) {
         Map<AlertKey, List<TerminationAlert>> byPod = new HashMap<>();
         Function<AlertKey, List<TerminationAlert>> alertsOfPod =
                 key -> byPod.computeIfAbsent(key.ofPod(), _ -> new ArrayList<>());
@@ -148,7 +149,9 @@ public final class OpenAlerts {
                 .or(() -> alertsOfPod.stream()
                         .filter(each -> !key.container().isEmpty() && each.key().equals(key))
                         .findFirst())
-                .or(() -> alertsOfPod.stream().filter(each -> each.mayInclude(harm)).findFirst())
+                .or(() -> alertsOfPod.stream()
+                        .filter(each -> each.mayInclude(harm))
+                        .findFirst())
                 .orElseGet(() -> new TerminationAlert(key));
         if (machines.add(alert)) {
             alertsOfPod.add(alert);
@@ -187,7 +190,9 @@ public final class OpenAlerts {
         lost.addAll(FAIR_SHARE.trim(open, MAX_SERIES, OpenAlerts::isImportant));
         Set<AlertKey> leftOutBefore = leftOutKeys;
         leftOutKeys = lost.stream().map(AlertMachine::key).collect(Collectors.toSet());
-        dropped += leftOutKeys.stream().filter(each -> !leftOutBefore.contains(each)).count();
+        dropped += leftOutKeys.stream()
+                .filter(each -> !leftOutBefore.contains(each))
+                .count();
         return open.stream().map(AlertMachine::series).toList();
     }
 

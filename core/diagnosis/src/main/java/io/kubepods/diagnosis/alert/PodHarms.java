@@ -7,21 +7,15 @@ import io.kubepods.diagnosis.problems.Acceptance;
 import io.kubepods.diagnosis.problems.Alert;
 import io.kubepods.diagnosis.problems.Catalogue;
 import io.kubepods.diagnosis.problems.Edit;
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.HumanUnits;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Raise;
 import io.kubepods.diagnosis.problems.Step;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Trigger;
 import io.kubepods.diagnosis.problems.checks.termination.LargestPart;
 import io.kubepods.diagnosis.problems.checks.termination.OomKilled;
 import io.kubepods.diagnosis.problems.checks.termination.ProbeFailed;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.Recovery;
-import io.kubepods.termination.Shortage;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Clients;
 import io.kubepods.measure.Known;
@@ -32,6 +26,12 @@ import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Workload;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.Recovery;
+import io.kubepods.termination.Shortage;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,8 @@ public record PodHarms(
         String uid, String namespace, String name, @Nullable Pod pod, long nodeMemory, Instant now) {
 
     /** Returns the pod's harms. {@code addValues} puts the recommended values into a problem's fix. */
-    public List<Harm> of(List<Problem> problems, List<TerminationProblems.Judged> terminations, UnaryOperator<Problem> addValues) {
+    public List<Harm> of(
+            List<Problem> problems, List<TerminationProblems.Judged> terminations, UnaryOperator<Problem> addValues) {
         if (namespace.isEmpty()) {
             return List.of(); // only the uid is known, so the node's alert reports the pod's OOM kills
         }
@@ -113,8 +114,16 @@ public record PodHarms(
             case THROTTLED -> isOverloaded(problem) ? AlertLabels.OVERLOADED : "";
             default -> "";
         };
-        AlertLabels labels = labels(trigger, problem, withValues, cause, raisedLimit(problem, limits), /* isLeak= */ false, /* culprit= */ null);
-        return new Harm.Lasting(trigger, labels, uid, problem.severity(), limits, problem.history(), hasNoRoom(withValues));
+        AlertLabels labels = labels(
+                trigger,
+                problem,
+                withValues,
+                cause,
+                raisedLimit(problem, limits),
+                /* isLeak= */ false,
+                /* culprit= */ null);
+        return new Harm.Lasting(
+                trigger, labels, uid, problem.severity(), limits, problem.history(), hasNoRoom(withValues));
     }
 
     /** Returns true if a problem of throttling is an overload. Its history has a delay of 0 while the container stays at its limit. */
@@ -132,7 +141,8 @@ public record PodHarms(
     }
 
     private static boolean hasNoRoom(Problem withValues) {
-        return withValues.steps().stream().anyMatch(each -> each instanceof Step.NoRoom || each instanceof Step.DoesNotFit);
+        return withValues.steps().stream()
+                .anyMatch(each -> each instanceof Step.NoRoom || each instanceof Step.DoesNotFit);
     }
 
     private Harm terminationHarm(Trigger trigger, TerminationProblems.Judged judged, Problem withValues) {
@@ -141,13 +151,16 @@ public record PodHarms(
                 .container(Known.text(termination.containerName()), null)
                 .build();
         boolean isLeak = problem.id().equals(OomKilled.ID) && OomKilled.suspectsLeak(termination);
-        SpecLimits limits =
-                causeLabel(termination).equals(OomCause.INNER_LIMIT.label()) ? SpecLimits.NONE : SpecLimits.of(problem, spec());
+        SpecLimits limits = causeLabel(termination).equals(OomCause.INNER_LIMIT.label())
+                ? SpecLimits.NONE
+                : SpecLimits.of(problem, spec());
         String limit = problem.id().equals(ProbeFailed.ID) ? raisedLimit(problem, limits) : oomLimitLabel(termination);
         String cause = switch (trigger.alert()) {
             case POD_DOWN -> exitReason(termination);
             case RESTARTS_WHILE_THROTTLED ->
-                termination.containers().stream().anyMatch(each -> each.overloaded() != null) ? AlertLabels.OVERLOADED : "";
+                termination.containers().stream().anyMatch(each -> each.overloaded() != null)
+                        ? AlertLabels.OVERLOADED
+                        : "";
             default -> causeLabel(termination);
         };
         AlertLabels labels = labels(
@@ -195,8 +208,9 @@ public record PodHarms(
     }
 
     private static String exitReason(Termination termination) {
-        ContainerExit exit =
-                termination.containers().isEmpty() ? null : termination.containers().getFirst().exit();
+        ContainerExit exit = termination.containers().isEmpty()
+                ? null
+                : termination.containers().getFirst().exit();
         return exit == null ? "" : (exit.reason() + " (exit code " + exit.code() + ")").strip();
     }
 
@@ -222,7 +236,10 @@ public record PodHarms(
      */
     private String oomLimitLabel(Termination termination) {
         OomIncident oom = termination.cause() == TerminationCause.OOM ? termination.oom() : null;
-        return oom != null && Value.isNumber(oom.limitBytes()) && changeOfLimit(termination) == 0 && !termination.followsFailedResize()
+        return oom != null
+                        && Value.isNumber(oom.limitBytes())
+                        && changeOfLimit(termination) == 0
+                        && !termination.followsFailedResize()
                 ? HumanUnits.limit(oom.limitBytes())
                 : "";
     }

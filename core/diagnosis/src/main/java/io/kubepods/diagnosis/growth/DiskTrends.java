@@ -35,9 +35,7 @@ public final class DiskTrends {
         double scale = (double) FEW_BYTES / minAmount; // so that minAmount counts as FEW_BYTES
         floor.add(nanos, (long) (scale * amount));
         Trend trend = floor.trend();
-        return trend == null
-                ? new Use(amount, 0, 0)
-                : new Use(amount, trend.bytesPerSecond() / scale, trend.seconds());
+        return trend == null ? new Use(amount, 0, 0) : new Use(amount, trend.bytesPerSecond() / scale, trend.seconds());
     }
 
     /** Ends one reading of the summary, and forgets the histories of the keys that it did not have. */

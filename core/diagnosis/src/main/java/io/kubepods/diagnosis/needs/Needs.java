@@ -1,8 +1,8 @@
 package io.kubepods.diagnosis.needs;
 
+import io.kubepods.diagnosis.needs.Basis.Kind;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Resource;
-import io.kubepods.diagnosis.needs.Basis.Kind;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

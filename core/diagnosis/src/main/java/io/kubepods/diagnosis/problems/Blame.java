@@ -2,14 +2,14 @@ package io.kubepods.diagnosis.problems;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kubepods.measure.Clients;
-import io.kubepods.model.kubelet.Pod;
-import io.kubepods.model.kubelet.Resource;
-import io.kubepods.model.kubelet.Resources;
 import io.kubepods.diagnosis.readers.Consumption;
 import io.kubepods.diagnosis.sizing.CpuBlame;
 import io.kubepods.diagnosis.sizing.CulpritValues;
 import io.kubepods.diagnosis.sizing.ResourceSetting;
+import io.kubepods.measure.Clients;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.Resource;
+import io.kubepods.model.kubelet.Resources;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -122,7 +122,8 @@ public record Blame(
         return large.stream()
                 .filter(each -> isInAlert.test(each)
                         && each.excess()
-                                >= MIN_SHARE_TO_STAY_CULPRIT * suspects.getFirst().excess())
+                                >= MIN_SHARE_TO_STAY_CULPRIT
+                                        * suspects.getFirst().excess())
                 .findFirst()
                 .or(() -> large.stream()
                         .filter(each -> each.excess() > totalExcess / 2)

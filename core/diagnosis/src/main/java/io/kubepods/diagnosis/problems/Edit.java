@@ -1,8 +1,8 @@
 package io.kubepods.diagnosis.problems;
 
+import io.kubepods.diagnosis.sizing.ResourceSetting;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.runtime.Option;
-import io.kubepods.diagnosis.sizing.ResourceSetting;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

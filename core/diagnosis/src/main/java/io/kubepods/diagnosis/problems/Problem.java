@@ -130,7 +130,8 @@ public record Problem(
     /** Replaces the {@link Raise} by these steps, and drops a runtime option meant for another limit. */
     Problem replaceRaise(Step... replacements) {
         // With a lower limit, an option that is a percentage would make the heap smaller.
-        Optional<String> oldLimit = findStep(Raise.class).flatMap(Raise::ownLimit).map(Edit::to);
+        Optional<String> oldLimit =
+                findStep(Raise.class).flatMap(Raise::ownLimit).map(Edit::to);
         boolean keepsOption = replacements[0] instanceof Raise next
                 && (oldLimit.isEmpty() || oldLimit.equals(next.ownLimit().map(Edit::to)));
         return toBuilder()

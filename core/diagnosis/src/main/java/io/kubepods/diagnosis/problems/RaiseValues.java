@@ -1,13 +1,13 @@
 package io.kubepods.diagnosis.problems;
 
-import io.kubepods.diagnosis.problems.checks.termination.OomKilled;
 import io.kubepods.diagnosis.problems.checks.memory.Reclaiming;
-import io.kubepods.model.kubelet.Pod;
-import io.kubepods.model.kubelet.PodSpec;
-import io.kubepods.model.kubelet.Workload;
+import io.kubepods.diagnosis.problems.checks.termination.OomKilled;
 import io.kubepods.diagnosis.sizing.Advisor;
 import io.kubepods.diagnosis.sizing.Field;
 import io.kubepods.diagnosis.sizing.Fix;
+import io.kubepods.model.kubelet.Pod;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Workload;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

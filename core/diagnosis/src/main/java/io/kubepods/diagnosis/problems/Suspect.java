@@ -2,10 +2,10 @@ package io.kubepods.diagnosis.problems;
 
 import static java.util.Objects.requireNonNull;
 
+import io.kubepods.diagnosis.readers.Consumption;
 import io.kubepods.model.kubelet.Owner;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.Resource;
-import io.kubepods.diagnosis.readers.Consumption;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,16 +1,16 @@
 package io.kubepods.diagnosis.problems;
 
-import io.kubepods.diagnosis.problems.checks.termination.Terminated;
 import io.kubepods.diagnosis.problems.checks.termination.Exited;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.TerminatedContainer;
-import io.kubepods.termination.Recovery;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
+import io.kubepods.diagnosis.problems.checks.termination.Terminated;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Known;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.Recovery;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

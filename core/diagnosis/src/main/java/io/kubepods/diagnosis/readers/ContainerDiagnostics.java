@@ -1,6 +1,7 @@
 package io.kubepods.diagnosis.readers;
 
 import io.kubepods.diagnosis.growth.FloorHistory;
+import io.kubepods.diagnosis.needs.UsageObserver;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
@@ -13,7 +14,6 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.model.runtime.MemoryBound;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeState;
-import io.kubepods.diagnosis.needs.UsageObserver;
 import org.jspecify.annotations.Nullable;
 
 /** A container with the state that only the diagnosis keeps. It is the container's attachment, so finding it needs no map. */

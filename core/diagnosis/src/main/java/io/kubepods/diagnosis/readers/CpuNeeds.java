@@ -1,9 +1,9 @@
 package io.kubepods.diagnosis.readers;
 
+import io.kubepods.diagnosis.needs.UsageObserver;
 import io.kubepods.measure.host.HostReader;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
-import io.kubepods.diagnosis.needs.UsageObserver;
 import java.util.List;
 
 /** Passes the CPU usage that a tick has read to the recommendations. It reads no file. */

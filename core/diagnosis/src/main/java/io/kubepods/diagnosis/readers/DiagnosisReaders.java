@@ -92,7 +92,12 @@ public final class DiagnosisReaders {
 
     /** Passes on a read of a container's memory files. {@link MemoryListener#afterMemoryRead} has the parameters. */
     public void addMemory(
-            ContainerDiagnostics diagnostics, MemoryListener.Files files, CgroupSample sample, long workingSet, long cache, long now) {
+            ContainerDiagnostics diagnostics,
+            MemoryListener.Files files,
+            CgroupSample sample,
+            long workingSet,
+            long cache,
+            long now) {
         if (files == MemoryListener.Files.FULL) {
             memoryNeeds.add(diagnostics, sample, now);
         }

@@ -185,7 +185,8 @@ final class DiskUsers {
         double usersLoad = users.stream().mapToDouble(user -> user.load(device)).sum();
         double minLoad = Math.max(
                 MIN_LOAD,
-                MAIN_USER_SHARE * Math.max(usersLoad, disk == null ? 0 : disk.traffic().load()));
+                MAIN_USER_SHARE
+                        * Math.max(usersLoad, disk == null ? 0 : disk.traffic().load()));
         return users.stream()
                 .filter(user -> user.load(device) >= minLoad && (busyShare == null || busyShare >= MIN_BUSY_SHARE))
                 .findFirst();

@@ -47,7 +47,9 @@ public final class Floors {
             return null;
         }
         int stepSeconds = (int) (trend.seconds() / (GRAPH_POINTS - 1));
-        int[] ages = IntStream.range(0, GRAPH_POINTS).map(i -> (GRAPH_POINTS - 1 - i) * stepSeconds).toArray();
+        int[] ages = IntStream.range(0, GRAPH_POINTS)
+                .map(i -> (GRAPH_POINTS - 1 - i) * stepSeconds)
+                .toArray();
         return new Series(ages, floor.before(ages));
     }
 

@@ -1,6 +1,5 @@
 package io.kubepods.diagnosis.readers;
 
-import io.kubepods.termination.BeforeTermination;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.MemoryStat;
@@ -18,6 +17,7 @@ import io.kubepods.measure.node.Measurements.Memory;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.measure.node.Reclaim;
+import io.kubepods.termination.BeforeTermination;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the {@link Measurements} of a container from the exporter and from this package. It reads no file. */

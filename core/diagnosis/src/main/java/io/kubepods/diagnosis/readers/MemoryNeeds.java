@@ -1,5 +1,7 @@
 package io.kubepods.diagnosis.readers;
 
+import io.kubepods.diagnosis.needs.MemoryObserver;
+import io.kubepods.diagnosis.needs.MemoryUse;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupReader;
@@ -9,8 +11,6 @@ import io.kubepods.linux.cgroup.MemoryStat;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.measure.node.ContainerState;
-import io.kubepods.diagnosis.needs.MemoryObserver;
-import io.kubepods.diagnosis.needs.MemoryUse;
 
 /** Turns a container's memory files into the samples that recommendations are made of. The exporter decides when they are read. */
 final class MemoryNeeds {

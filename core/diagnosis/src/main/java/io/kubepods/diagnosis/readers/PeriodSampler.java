@@ -1,13 +1,13 @@
 package io.kubepods.diagnosis.readers;
 
+import io.kubepods.diagnosis.needs.PeriodSamples;
+import io.kubepods.diagnosis.needs.UsageObserver;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.cgroup.CgroupSample;
 import io.kubepods.linux.cgroup.CpuStat;
 import io.kubepods.measure.node.ContainerState;
-import io.kubepods.diagnosis.needs.PeriodSamples;
-import io.kubepods.diagnosis.needs.UsageObserver;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -89,8 +89,8 @@ final class PeriodSampler {
         int taken = 0;
         for (int i = 1; i <= size && taken < PLACES_FOR_BUSIER; i++) {
             ContainerDiagnostics diagnostics = ContainerDiagnostics.of(containers.get((lastTurn + i) % size));
-            boolean isBusier =
-                    !diagnostics.container().isSandbox() && diagnostics.usage().cpu().isBusierThanSampled();
+            boolean isBusier = !diagnostics.container().isSandbox()
+                    && diagnostics.usage().cpu().isBusierThanSampled();
             taken += isBusier && take(places[taken], diagnostics) ? 1 : 0;
         }
         for (int i = 0; i < size && taken < PLACES; i++) {

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.readers;
 
+import io.kubepods.diagnosis.readers.Waits.Counter;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupSample;
@@ -13,7 +14,6 @@ import io.kubepods.measure.node.Reclaim.Amounts;
 import io.kubepods.measure.node.Reclaim.Hits;
 import io.kubepods.measure.node.Reclaim.Lately;
 import io.kubepods.measure.node.Reclaim.Rates;
-import io.kubepods.diagnosis.readers.Waits.Counter;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a {@link Reclaim}, which says how a container was short of memory, from its hits of limits and its waits. */

@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.readers;
 
+import io.kubepods.diagnosis.needs.UsageObserver;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.kernel.ValueReader;
@@ -11,7 +12,6 @@ import io.kubepods.model.runtime.JvmSigns;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeState;
 import io.kubepods.model.runtime.ThreadUse;
-import io.kubepods.diagnosis.needs.UsageObserver;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -27,6 +27,7 @@ final class SharedMemoryReader {
     private static final Pattern MOUNT = Pattern.compile(
             "^\\d+ \\d+ (\\d{1,9}):(\\d{1,9}) \\S+ /dev/shm .* - (\\S+) (\\S+) (\\S+)$",
             Pattern.MULTILINE | Pattern.UNIX_LINES);
+
     private static final Pattern SIZE = Pattern.compile("\\bsize=([1-9]\\d{0,14})k");
 
     private final PosixFiles posix;
@@ -66,7 +67,10 @@ final class SharedMemoryReader {
                                 Integer.parseInt(mount.group(2)));
         // The runtimes call their own mount "shm".
         return new SharedMemory(
-                sizeBytes, usedBytes < 0 ? null : usedBytes, podShmem, !mount.group(4).equals("shm"));
+                sizeBytes,
+                usedBytes < 0 ? null : usedBytes,
+                podShmem,
+                !mount.group(4).equals("shm"));
     }
 
     private CharSequence mounts(KernelDirectory process, long now) {

@@ -6,6 +6,7 @@ import io.kubepods.measure.host.Counters;
 final class Traffic {
     /** The indexes of the counters in a reading. The first two count bytes. */
     static final int READ = 0;
+
     static final int WRITTEN = 1;
     static final int REQUESTS = 2;
 

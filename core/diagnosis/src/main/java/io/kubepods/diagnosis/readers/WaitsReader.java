@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.readers;
 
+import io.kubepods.diagnosis.readers.Waits.Counter;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupName;
@@ -15,7 +16,6 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.readers.MemoryReader;
 import io.kubepods.measure.readers.PodFiles;
-import io.kubepods.diagnosis.readers.Waits.Counter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.kubepods.diagnosis.report;
 
-import io.kubepods.model.Code;
 import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.sizing.ResourceSetting;
+import io.kubepods.model.Code;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

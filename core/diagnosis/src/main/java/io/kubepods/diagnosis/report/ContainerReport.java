@@ -1,13 +1,13 @@
 package io.kubepods.diagnosis.report;
 
 import io.kubepods.diagnosis.problems.Problem;
-import io.kubepods.oom.OomCause;
-import io.kubepods.termination.TerminationCause;
 import io.kubepods.measure.Known;
 import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.Finding;
 import io.kubepods.model.Code;
+import io.kubepods.oom.OomCause;
+import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

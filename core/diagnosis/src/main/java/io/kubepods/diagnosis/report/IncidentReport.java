@@ -1,10 +1,10 @@
 package io.kubepods.diagnosis.report;
 
 import io.kubepods.diagnosis.problems.Problem;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
 import io.kubepods.model.Code;
 import io.kubepods.model.Gap;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,13 +2,13 @@ package io.kubepods.diagnosis.report;
 
 import io.kubepods.diagnosis.problems.Diagnosis;
 import io.kubepods.diagnosis.problems.Problem;
-import io.kubepods.oom.OomCause;
 import io.kubepods.measure.audit.Audit;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.Finding;
 import io.kubepods.measure.history.Timeline;
 import io.kubepods.model.Code;
 import io.kubepods.model.kubelet.Resize;
+import io.kubepods.oom.OomCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,14 +1,14 @@
 package io.kubepods.diagnosis.report;
 
 import io.kubepods.diagnosis.problems.Problem;
-import io.kubepods.oom.OomCause;
-import io.kubepods.termination.TerminatedContainer;
-import io.kubepods.termination.Shortage;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationCause;
 import io.kubepods.model.Code;
 import io.kubepods.model.Gap;
 import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.oom.OomCause;
+import io.kubepods.termination.Shortage;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

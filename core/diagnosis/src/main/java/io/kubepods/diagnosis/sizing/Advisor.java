@@ -3,8 +3,12 @@ package io.kubepods.diagnosis.sizing;
 import static io.kubepods.diagnosis.sizing.PodAdvisor.isSameWork;
 import static io.kubepods.diagnosis.sizing.PodAdvisor.names;
 
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.TerminationLog;
+import io.kubepods.diagnosis.needs.AdviceSettings;
+import io.kubepods.diagnosis.needs.Needs;
+import io.kubepods.diagnosis.needs.UsageObserver;
+import io.kubepods.diagnosis.readers.ContainerDiagnostics;
+import io.kubepods.diagnosis.sizing.PodAdvisor.Inputs;
+import io.kubepods.diagnosis.sizing.TerminatedInstances.Terminated;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupReader;
 import io.kubepods.linux.procfs.RuntimeFinder;
@@ -16,12 +20,8 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resource;
-import io.kubepods.diagnosis.needs.AdviceSettings;
-import io.kubepods.diagnosis.needs.Needs;
-import io.kubepods.diagnosis.needs.UsageObserver;
-import io.kubepods.diagnosis.readers.ContainerDiagnostics;
-import io.kubepods.diagnosis.sizing.TerminatedInstances.Terminated;
-import io.kubepods.diagnosis.sizing.PodAdvisor.Inputs;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.TerminationLog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -338,7 +338,8 @@ public final class Advisor {
         }
 
         private boolean hasAdviceForSameWork(Pod pod) {
-            return advisedOfWorkload(pod).anyMatch(other -> isSameWork(pod, other) && names(pod).equals(names(other)));
+            return advisedOfWorkload(pod)
+                    .anyMatch(other -> isSameWork(pod, other) && names(pod).equals(names(other)));
         }
 
         /** True if a pod of this name has other resources. Reports go by name: old advice could lower its limits. */
@@ -351,7 +352,10 @@ public final class Advisor {
         /** Returns the pods to advise without a cgroup: runs of jobs, and pods that were killed or terminated early. */
         private List<Pod> withoutCgroup() {
             List<Pod> pods = new ArrayList<>();
-            terminated.all().stream().map(Terminated::pod).filter(Advisor::isJob).forEach(pods::add);
+            terminated.all().stream()
+                    .map(Terminated::pod)
+                    .filter(Advisor::isJob)
+                    .forEach(pods::add);
             ooms.stream()
                     .flatMap(oom -> Stream.ofNullable(source.find(oom.podUid())))
                     .forEach(pods::add);

@@ -2,6 +2,12 @@ package io.kubepods.diagnosis.sizing;
 
 import static io.kubepods.model.kubelet.Resource.CPU;
 
+import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.needs.CpuObserver;
+import io.kubepods.diagnosis.needs.Needs;
+import io.kubepods.diagnosis.needs.Needs.Need;
+import io.kubepods.diagnosis.needs.UsageObserver;
+import io.kubepods.diagnosis.readers.ContainerDiagnostics;
 import io.kubepods.measure.Clients;
 import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.node.ContainerState;
@@ -13,12 +19,6 @@ import io.kubepods.measure.throttling.DelayedMinutes;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.model.kubelet.Resources;
-import io.kubepods.diagnosis.needs.Basis;
-import io.kubepods.diagnosis.needs.CpuObserver;
-import io.kubepods.diagnosis.needs.Needs;
-import io.kubepods.diagnosis.needs.Needs.Need;
-import io.kubepods.diagnosis.needs.UsageObserver;
-import io.kubepods.diagnosis.readers.ContainerDiagnostics;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;

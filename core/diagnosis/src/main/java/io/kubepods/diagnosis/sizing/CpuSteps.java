@@ -1,14 +1,14 @@
 package io.kubepods.diagnosis.sizing;
 
-import static io.kubepods.model.kubelet.Resource.millis;
 import static io.kubepods.diagnosis.needs.CpuObserver.ONE_THREAD;
+import static io.kubepods.model.kubelet.Resource.millis;
 
-import io.kubepods.model.kubelet.Resource;
 import io.kubepods.diagnosis.needs.AdviceSettings;
 import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.needs.Basis.Kind;
 import io.kubepods.diagnosis.needs.CpuUse;
 import io.kubepods.diagnosis.needs.Needs.Need;
+import io.kubepods.model.kubelet.Resource;
 
 /**
  * The next CPU limit or request of a container that is held back. Its use does not show its need, so each step is bounded.

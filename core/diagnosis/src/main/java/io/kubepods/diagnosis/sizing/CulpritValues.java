@@ -1,9 +1,9 @@
 package io.kubepods.diagnosis.sizing;
 
-import io.kubepods.model.kubelet.Resource;
-import io.kubepods.model.kubelet.Resources;
 import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.sizing.ResourceSetting.Change;
+import io.kubepods.model.kubelet.Resource;
+import io.kubepods.model.kubelet.Resources;
 import java.util.List;
 
 /** Computes the settings for a culprit: a container that takes so much of its node that other pods wait. */

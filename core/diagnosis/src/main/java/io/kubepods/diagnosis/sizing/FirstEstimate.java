@@ -1,11 +1,11 @@
 package io.kubepods.diagnosis.sizing;
 
-import io.kubepods.model.kubelet.Resource;
-import io.kubepods.model.kubelet.Workload;
 import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.needs.Basis.Kind;
 import io.kubepods.diagnosis.needs.Needs;
 import io.kubepods.diagnosis.needs.Needs.Need;
+import io.kubepods.model.kubelet.Resource;
+import io.kubepods.model.kubelet.Workload;
 
 /**
  * The next limit for a container whose need is unknown, because its limit hides it. Each step costs a rollout, so a step is large.

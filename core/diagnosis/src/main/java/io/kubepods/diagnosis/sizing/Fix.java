@@ -2,6 +2,7 @@ package io.kubepods.diagnosis.sizing;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.kubepods.diagnosis.needs.Needs;
 import io.kubepods.measure.node.NodeState;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
@@ -9,7 +10,6 @@ import io.kubepods.model.kubelet.QosClass;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.model.kubelet.Workload;
-import io.kubepods.diagnosis.needs.Needs;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +28,7 @@ public record Fix(
         Status status,
         List<ResourceSetting> settings,
         List<ResourceSetting> podSettings,
-    /** Where the values come from (the first two constants), or why there are none. */
+        /** Where the values come from (the first two constants), or why there are none. */
         @Nullable Long leftToRequest) {
     public enum Status {
         MEASURED,

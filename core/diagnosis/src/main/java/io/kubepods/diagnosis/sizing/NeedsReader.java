@@ -1,5 +1,12 @@
 package io.kubepods.diagnosis.sizing;
 
+import io.kubepods.diagnosis.needs.AdviceSettings;
+import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.needs.MemoryObserver;
+import io.kubepods.diagnosis.needs.Needs;
+import io.kubepods.diagnosis.needs.Needs.Need;
+import io.kubepods.diagnosis.needs.UsageObserver;
+import io.kubepods.diagnosis.readers.ContainerDiagnostics;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupReader;
@@ -19,13 +26,6 @@ import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.runtime.RuntimeFacts;
-import io.kubepods.diagnosis.needs.AdviceSettings;
-import io.kubepods.diagnosis.needs.Basis;
-import io.kubepods.diagnosis.needs.MemoryObserver;
-import io.kubepods.diagnosis.needs.Needs;
-import io.kubepods.diagnosis.needs.Needs.Need;
-import io.kubepods.diagnosis.needs.UsageObserver;
-import io.kubepods.diagnosis.readers.ContainerDiagnostics;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -255,7 +255,8 @@ final class NeedsReader {
     private static boolean hasTmpfsLeftovers(ContainerState container, CgroupSample ofPod) {
         long containersShmem = container.pod().containers().stream()
                 .filter(each -> !each.isSandbox())
-                .mapToLong(each -> ContainerDiagnostics.of(each).usage().memory().shmem())
+                .mapToLong(
+                        each -> ContainerDiagnostics.of(each).usage().memory().shmem())
                 .sum();
         return ofPod.memoryStat(MemoryStat.SHMEM) > 1.1 * containersShmem + MemoryObserver.FEW_BYTES;
     }

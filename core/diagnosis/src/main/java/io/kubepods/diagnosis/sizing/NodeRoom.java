@@ -25,7 +25,9 @@ record NodeRoom(NodeStatus status, List<Pod> daemons) {
         Stream<Pod> podsOnNode = source.hasOtherNodes()
                 ? model.shownPods().stream().flatMap(each -> Stream.ofNullable(each.fromApi()))
                 : source.all().stream();
-        return podsOnNode.filter(pod -> !pod.info().hasEnded() && pod.isOnEachNode()).toList();
+        return podsOnNode
+                .filter(pod -> !pod.info().hasEnded() && pod.isOnEachNode())
+                .toList();
     }
 
     /** Returns the node's allocatable CPU and memory, minus the requests of the daemons of other workloads. */

@@ -2,11 +2,11 @@ package io.kubepods.diagnosis.sizing;
 
 import static io.kubepods.model.kubelet.Resource.MEMORY;
 
-import io.kubepods.measure.Thresholds;
-import io.kubepods.model.kubelet.Resources;
 import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.needs.Needs;
 import io.kubepods.diagnosis.needs.Needs.Need;
+import io.kubepods.measure.Thresholds;
+import io.kubepods.model.kubelet.Resources;
 
 /**
  * Bounds the memory of a container that rereads its files. Its data may be larger than any node, so page cache gets at most half of this node's memory.

@@ -2,6 +2,10 @@ package io.kubepods.diagnosis.sizing;
 
 import static io.kubepods.model.kubelet.Quantities.ABSENT;
 
+import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.needs.Needs;
+import io.kubepods.diagnosis.readers.ContainerDiagnostics;
+import io.kubepods.diagnosis.sizing.TerminatedInstances.Terminated;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
@@ -12,10 +16,6 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Resource;
-import io.kubepods.diagnosis.needs.Basis;
-import io.kubepods.diagnosis.needs.Needs;
-import io.kubepods.diagnosis.readers.ContainerDiagnostics;
-import io.kubepods.diagnosis.sizing.TerminatedInstances.Terminated;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -90,7 +90,11 @@ final class PodAdvisor {
                 sizer = new PodSizer(spec, room.of(pod), node.memory().total());
             }
             needs = hasBusySidecar ? needs.withoutCpu(Basis.Kind.HAS_PROBLEM) : needs;
-            sizer.add(name, needs, heldByPod, running == null ? null : running.usage().runtime());
+            sizer.add(
+                    name,
+                    needs,
+                    heldByPod,
+                    running == null ? null : running.usage().runtime());
         }
         return sizer == null ? null : withCulpritFix(sizer.result(pod.namespace(), pod.name(), pod.workload()), pod);
     }
@@ -149,7 +153,9 @@ final class PodAdvisor {
     private static Needs withShortRuns(Needs own, Inputs inputs, String name) {
         Needs needs = own;
         for (Terminated each : inputs.ended) {
-            if (each.isLike(inputs.pod, name) && each.isShort() && each.needs().memoryLimit().amount() != ABSENT) {
+            if (each.isLike(inputs.pod, name)
+                    && each.isShort()
+                    && each.needs().memoryLimit().amount() != ABSENT) {
                 needs = needs.andShortRun(each.needs());
             }
         }

@@ -1,8 +1,8 @@
 package io.kubepods.diagnosis.sizing;
 
+import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Workload;
-import io.kubepods.diagnosis.needs.Basis;
 import java.time.Duration;
 import java.util.List;
 

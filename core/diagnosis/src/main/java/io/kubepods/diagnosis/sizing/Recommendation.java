@@ -1,9 +1,9 @@
 package io.kubepods.diagnosis.sizing;
 
+import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.model.kubelet.Resources;
-import io.kubepods.diagnosis.needs.Basis;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -3,17 +3,17 @@ package io.kubepods.diagnosis.sizing;
 import static io.kubepods.model.kubelet.Resource.CPU;
 import static io.kubepods.model.kubelet.Resource.MEMORY;
 
+import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.needs.Basis.Kind;
+import io.kubepods.diagnosis.needs.Needs;
+import io.kubepods.diagnosis.needs.Needs.Need;
+import io.kubepods.diagnosis.readers.ContainerDiagnostics;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeState;
-import io.kubepods.diagnosis.needs.Basis;
-import io.kubepods.diagnosis.needs.Basis.Kind;
-import io.kubepods.diagnosis.needs.Needs;
-import io.kubepods.diagnosis.needs.Needs.Need;
-import io.kubepods.diagnosis.readers.ContainerDiagnostics;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +89,10 @@ final class RuntimeNeeds {
      * @param atKill the victim's runtime and command line, which the next instance may not have shown yet
      */
     static Needs afterKill(
-            Needs needs, @Nullable ContainerDiagnostics observed, ContainerSpec spec, Supplier<Optional<RuntimeFacts>> atKill) {
+            Needs needs,
+            @Nullable ContainerDiagnostics observed,
+            ContainerSpec spec,
+            Supplier<Optional<RuntimeFacts>> atKill) {
         Need limit = needs.memoryLimit();
         long limitNow = spec.limits().memoryBytes();
         if (limit.basis().kind() != Kind.OOM_KILL || limitNow <= 0) {

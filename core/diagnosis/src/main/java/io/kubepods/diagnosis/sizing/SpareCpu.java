@@ -2,6 +2,9 @@ package io.kubepods.diagnosis.sizing;
 
 import static io.kubepods.model.kubelet.Resource.CPU;
 
+import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.needs.Needs;
+import io.kubepods.diagnosis.needs.Needs.Need;
 import io.kubepods.measure.Clients;
 import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeModel;
@@ -9,9 +12,6 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.model.kubelet.Resources;
-import io.kubepods.diagnosis.needs.Basis;
-import io.kubepods.diagnosis.needs.Needs;
-import io.kubepods.diagnosis.needs.Needs.Need;
 import org.jspecify.annotations.Nullable;
 
 /** Bounds the CPU limit of a container that never catches up. Such a container may use any limit in full, and make its neighbours wait. */

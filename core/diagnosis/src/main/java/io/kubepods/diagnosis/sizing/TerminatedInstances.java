@@ -1,11 +1,11 @@
 package io.kubepods.diagnosis.sizing;
 
+import io.kubepods.diagnosis.needs.Needs;
+import io.kubepods.diagnosis.needs.UsageObserver;
 import io.kubepods.model.FairShare;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
-import io.kubepods.diagnosis.needs.Needs;
-import io.kubepods.diagnosis.needs.UsageObserver;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -95,7 +95,8 @@ final class TerminatedInstances {
         Pod pod = source.find(instance.pod.uid());
         return pod == null || !Advisor.isJob(pod) || pod.equals(instance.pod)
                 ? instance
-                : new Terminated(pod, instance.name, instance.id, instance.needs, instance.time, instance.isSeenFromBirth);
+                : new Terminated(
+                        pod, instance.name, instance.id, instance.needs, instance.time, instance.isSeenFromBirth);
     }
 
     /** Returns true for a deleted replica that ran long enough, because it has exported its needs itself. */

@@ -1,11 +1,11 @@
 package io.kubepods.diagnosis.tracking;
 
 import io.kubepods.diagnosis.problems.Bug;
+import io.kubepods.diagnosis.readers.Measurer;
+import io.kubepods.diagnosis.sizing.Advisor;
 import io.kubepods.measure.Thresholds;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.diagnosis.readers.Measurer;
-import io.kubepods.diagnosis.sizing.Advisor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,6 @@
 package io.kubepods.diagnosis.tracking;
 
-import io.kubepods.oom.OomCause;
-import io.kubepods.termination.TerminationCause;
-import io.kubepods.termination.TerminationLog;
+import io.kubepods.diagnosis.readers.ContainerDiagnostics;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.CgroupFile;
 import io.kubepods.linux.cgroup.CgroupSample;
@@ -16,7 +14,9 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeMemory;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.model.runtime.MemoryBound;
-import io.kubepods.diagnosis.readers.ContainerDiagnostics;
+import io.kubepods.oom.OomCause;
+import io.kubepods.termination.TerminationCause;
+import io.kubepods.termination.TerminationLog;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -28,8 +28,8 @@ final class LastVerdicts {
      */
     static List<Harm> addHarms(List<Harm> found, List<Harm> before, Predicate<String> hasFailed) {
         Stream<Harm> kept = before.stream()
-                .filter(old ->
-                        old instanceof Harm.Terminated || hasFailed.test(old.labels().problem()))
+                .filter(old -> old instanceof Harm.Terminated
+                        || hasFailed.test(old.labels().problem()))
                 .filter(old -> found.stream().noneMatch(each -> replaces(each, old)))
                 .map(old -> switch (old) {
                     case Harm.Lasting lasting -> lasting.unconfirmed();

@@ -7,18 +7,18 @@ import io.kubepods.diagnosis.problems.Acceptance;
 import io.kubepods.diagnosis.problems.Blames;
 import io.kubepods.diagnosis.problems.Bug;
 import io.kubepods.diagnosis.problems.Diagnosis;
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.RaiseValues;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.checks.storage.LastDiskUse;
-import io.kubepods.termination.Recovery;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.TerminationLog;
+import io.kubepods.diagnosis.sizing.Advisor;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.measure.node.PodState;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.Resize;
-import io.kubepods.diagnosis.sizing.Advisor;
+import io.kubepods.termination.Recovery;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.TerminationLog;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -170,7 +170,8 @@ public final class NodeDiagnosis {
             return List.of();
         }
         Pod pod = pods.apply(uid);
-        List<Termination> records = own.stream().map(TerminationProblems.Judged::end).toList();
+        List<Termination> records =
+                own.stream().map(TerminationProblems.Judged::end).toList();
         List<Problem> kinds = TerminationProblems.summarize(own);
         return kinds.stream()
                 .map(problem -> withCountOfAlert(problem, kinds, namespace, name))

@@ -90,8 +90,8 @@ class TerminationAlertTest {
     void aPendingAlertIsForgottenWhenItsPodAndItsRecordsAreGone() {
         PodStatus deleted = new PodStatus(null, true, false);
         TerminationAlert alert = new TerminationAlert(new AlertKey(Alert.OOM, "", "", "", ""));
-        Harm.Terminated first =
-                new Harm.Terminated(Trigger.at(Alert.OOM, 3), LABELS, "", 50, SpecLimits.NONE, 1, START, false, null, null);
+        Harm.Terminated first = new Harm.Terminated(
+                Trigger.at(Alert.OOM, 3), LABELS, "", 50, SpecLimits.NONE, 1, START, false, null, null);
         alert.update(List.of(first), PodStatus.NONE, START, START);
         assertFalse(alert.canBeForgotten(deleted, START));
 

@@ -2,14 +2,14 @@ package io.kubepods.diagnosis.growth;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.diagnosis.needs.AdviceSettings;
+import io.kubepods.diagnosis.needs.MemoryUse;
+import io.kubepods.diagnosis.needs.UsageObserver;
 import io.kubepods.measure.growth.Forecast;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.model.kubelet.ResourceAmounts;
 import io.kubepods.model.kubelet.Resources;
-import io.kubepods.diagnosis.needs.AdviceSettings;
-import io.kubepods.diagnosis.needs.MemoryUse;
-import io.kubepods.diagnosis.needs.UsageObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,11 +3,11 @@ package io.kubepods.diagnosis.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.kubepods.linux.cgroup.Value;
-import io.kubepods.model.kubelet.Resource;
 import io.kubepods.diagnosis.needs.Basis.Kind;
 import io.kubepods.diagnosis.needs.Needs.Need;
 import io.kubepods.diagnosis.sizing.CpuSteps;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.model.kubelet.Resource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

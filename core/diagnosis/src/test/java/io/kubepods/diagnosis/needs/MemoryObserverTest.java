@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.diagnosis.needs.Basis.Kind;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.kubelet.Quantities;
-import io.kubepods.diagnosis.needs.Basis.Kind;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,8 +2,8 @@ package io.kubepods.diagnosis.problems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.termination.Termination;
 import io.kubepods.model.kubelet.Pod;
+import io.kubepods.termination.Termination;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,12 +59,13 @@ class DiagnosisTest {
         "DRAINED, 5, DOWN, 10",
         "DRAINED, 5, RUNS_AGAIN, 0"
     })
-    void anEndFadesIfTheContainerRunsAgain(String cause, int secondsAgo, TerminationProblems.Since since, int severity) {
+    void anEndFadesIfTheContainerRunsAgain(
+            String cause, int secondsAgo, TerminationProblems.Since since, int severity) {
         List<Termination> ends = List.of(FactsText.end("cause=" + cause + ", time=" + secondsAgo));
         assertEquals(
                 severity,
-                TerminationProblems.summarize(
-                                TerminationProblems.judge(ends, FactsText.NOW, _ -> since, bug -> Assertions.fail(bug.cause())))
+                TerminationProblems.summarize(TerminationProblems.judge(
+                                ends, FactsText.NOW, _ -> since, bug -> Assertions.fail(bug.cause())))
                         .getFirst()
                         .severity());
     }
@@ -77,7 +78,10 @@ class DiagnosisTest {
         assertEquals(
                 List.of("failed with exit code 1 (2 times, last 1 min ago)", "failed with exit code 2 (1 min ago)"),
                 TerminationProblems.summarize(TerminationProblems.judge(
-                                ends, FactsText.NOW, _ -> TerminationProblems.Since.DOWN, bug -> Assertions.fail(bug.cause())))
+                                ends,
+                                FactsText.NOW,
+                                _ -> TerminationProblems.Since.DOWN,
+                                bug -> Assertions.fail(bug.cause())))
                         .stream()
                         .map(each -> ProblemLine.title(each, FactsText.NOW))
                         .toList());

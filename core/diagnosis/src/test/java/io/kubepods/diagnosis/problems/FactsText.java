@@ -3,13 +3,13 @@ package io.kubepods.diagnosis.problems;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.termination.Termination;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Thresholds;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodText;
 import io.kubepods.model.kubelet.Workload;
+import io.kubepods.termination.Termination;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,15 +4,15 @@ import static io.kubepods.model.kubelet.Resource.CPU;
 import static io.kubepods.model.kubelet.Resource.MEMORY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kubepods.diagnosis.needs.Basis.Kind;
+import io.kubepods.diagnosis.needs.Needs;
+import io.kubepods.diagnosis.needs.Needs.Need;
 import io.kubepods.model.kubelet.ContainerSpec;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.QosClass;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Resources;
 import io.kubepods.model.kubelet.Workload;
-import io.kubepods.diagnosis.needs.Basis.Kind;
-import io.kubepods.diagnosis.needs.Needs;
-import io.kubepods.diagnosis.needs.Needs.Need;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongFunction;

@@ -170,7 +170,11 @@ public record ProbeFix(
         int periodSeconds = Math.max(1, probe.spec().path("periodSeconds").asInt(10));
         long seconds = Math.max(
                 MIN_START_SECONDS,
-                RAISE_FACTOR * probe.times().earliestFailure().plusSeconds(periodSeconds).toSeconds());
+                RAISE_FACTOR
+                        * probe.times()
+                                .earliestFailure()
+                                .plusSeconds(periodSeconds)
+                                .toSeconds());
         Integer threshold = probe.times().isStartup() ? probe.times().failureThreshold() : null;
         return probe.exists()
                 ? List.of(Edit.of("startupProbe.failureThreshold", threshold, seconds / periodSeconds))
@@ -190,8 +194,8 @@ public record ProbeFix(
     private Problem.Builder ofOtherPort(Problem.Builder problem) {
         return otherPorts().size() == 1 && seen.isIdle
                 ? changePort(problem, otherPorts().getFirst())
-                : problem.fix(
-                        "Give the probe a port on which the program listens. If it is still starting, " + startAdvice());
+                : problem.fix("Give the probe a port on which the program listens. If it is still starting, "
+                        + startAdvice());
     }
 
     private Problem.Builder changePort(Problem.Builder problem, String right) {
@@ -242,7 +246,8 @@ public record ProbeFix(
     }
 
     private boolean listensOnlyOnLoopback() {
-        return !addressesAtProbePort().isEmpty() && addressesAtProbePort().stream().allMatch(ProbeFix::isLoopback);
+        return !addressesAtProbePort().isEmpty()
+                && addressesAtProbePort().stream().allMatch(ProbeFix::isLoopback);
     }
 
     /** Returns the reachable ports of a pod with one container, if nothing listens on the probe's port. */

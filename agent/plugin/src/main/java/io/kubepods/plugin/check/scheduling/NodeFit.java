@@ -73,7 +73,10 @@ public final class NodeFit {
         return problem.cause(new Cause(Cause.Kind.NO_NODE_FITS, labels))
                 .evidence("No node matches " + labels + ", which its " + field + " asks for.")
                 .evidence(skipsControlPlane ? "The control plane does not count." : "")
-                .evidence(unmet.isEmpty() ? "" : existingValuesSentence(unmet.getFirst().key()))
+                .evidence(
+                        unmet.isEmpty()
+                                ? ""
+                                : existingValuesSentence(unmet.getFirst().key()))
                 .fix("Correct its " + field + ", or change the labels of a node.");
     }
 

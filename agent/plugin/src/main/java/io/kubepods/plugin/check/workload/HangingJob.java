@@ -55,8 +55,9 @@ public final class HangingJob {
                 .filter(job -> active.contains(job.name())
                         && !job.json().at("/spec/suspend").asBoolean(false))
                 .min(Comparator.comparing(HangingJob::created))
-                .filter(job ->
-                        created(job).plus(longestEarlier.multipliedBy(MAX_DURATION_FACTOR)).isBefore(now))
+                .filter(job -> created(job)
+                        .plus(longestEarlier.multipliedBy(MAX_DURATION_FACTOR))
+                        .isBefore(now))
                 .filter(job -> runsDueSince(cronJob, job, now) >= MANY_RUNS
                         || runsDueSince(cronJob, job, now.minus(LONG_OVERDUE)) > 0)
                 .filter(job -> !longestEarlier.isZero()

@@ -1,16 +1,10 @@
 package io.kubepods.diagnosis.report.reporter;
 
+import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.problems.Diagnosis;
 import io.kubepods.diagnosis.problems.Edit;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Raise;
-import io.kubepods.measure.node.NodeModel;
-import io.kubepods.measure.node.NodeState;
-import io.kubepods.model.Code;
-import io.kubepods.model.kubelet.PodSpec;
-import io.kubepods.model.kubelet.Quantities;
-import io.kubepods.model.kubelet.Resource;
-import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.readers.ContainerDiagnostics;
 import io.kubepods.diagnosis.report.AdviceReport;
 import io.kubepods.diagnosis.report.ContainerReport;
@@ -20,6 +14,12 @@ import io.kubepods.diagnosis.sizing.PodRecommendation;
 import io.kubepods.diagnosis.sizing.Recommendation;
 import io.kubepods.diagnosis.sizing.ResourceSetting;
 import io.kubepods.diagnosis.sizing.SideEffect;
+import io.kubepods.measure.node.NodeModel;
+import io.kubepods.measure.node.NodeState;
+import io.kubepods.model.Code;
+import io.kubepods.model.kubelet.PodSpec;
+import io.kubepods.model.kubelet.Quantities;
+import io.kubepods.model.kubelet.Resource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,8 +69,8 @@ public final class AdviceReporter {
                 .forEach(row -> advised.add(row.name()));
         long unobserved = model.shownContainers().stream()
                 .filter(container -> isWanted.test(container.pod().namespace()))
-                .filter(container ->
-                        !ContainerDiagnostics.of(container).usage().isEnough() && !advised.contains(container.toString()))
+                .filter(container -> !ContainerDiagnostics.of(container).usage().isEnough()
+                        && !advised.contains(container.toString()))
                 .count();
         List<PodRecommendation> running = pods.stream()
                 .filter(pod -> specs.containsKey(pod.namespace() + "/" + pod.pod()))
@@ -85,7 +85,8 @@ public final class AdviceReporter {
                         .mapToLong(each -> each.advice.surplus().memoryBytes())
                         .sum(),
                 unobserved,
-                new AdviceReport.Shares(requestedShare(node, running, Resource.CPU), requestedShare(node, running, Resource.MEMORY)),
+                new AdviceReport.Shares(
+                        requestedShare(node, running, Resource.CPU), requestedShare(node, running, Resource.MEMORY)),
                 all.stream().map(AdviceReporter::container).toList());
     }
 
@@ -125,7 +126,8 @@ public final class AdviceReporter {
                 .collect(Collectors.toSet());
     }
 
-    private static AdviceReport.@Nullable Share requestedShare(NodeState node, List<PodRecommendation> pods, Resource resource) {
+    private static AdviceReport.@Nullable Share requestedShare(
+            NodeState node, List<PodRecommendation> pods, Resource resource) {
         long allocatable = resource.in(node.status().allocatable());
         long requested = resource.in(node.totals().requests());
         long added =

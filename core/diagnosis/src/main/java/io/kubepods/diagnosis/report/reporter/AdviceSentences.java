@@ -1,12 +1,12 @@
 package io.kubepods.diagnosis.report.reporter;
 
+import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.sizing.SideEffect;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.procfs.AdaptiveRuntime;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.QuantityText;
 import io.kubepods.model.kubelet.Resource;
-import io.kubepods.diagnosis.needs.Basis;
-import io.kubepods.diagnosis.sizing.SideEffect;
 
 /** Gives the reasons and side effects of recommended values. */
 public final class AdviceSentences {

@@ -1,9 +1,9 @@
 package io.kubepods.diagnosis.report.reporter;
 
-import io.kubepods.termination.Termination;
 import io.kubepods.measure.history.CpuHistory;
 import io.kubepods.measure.history.Series;
 import io.kubepods.measure.history.Timeline;
+import io.kubepods.termination.Termination;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,20 +2,20 @@ package io.kubepods.diagnosis.report.reporter;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.ProblemLine;
+import io.kubepods.diagnosis.problems.TerminationProblems;
+import io.kubepods.diagnosis.report.IncidentReport;
+import io.kubepods.diagnosis.report.TerminationReport;
+import io.kubepods.linux.cgroup.Value;
+import io.kubepods.measure.Known;
+import io.kubepods.model.Code;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomMemory;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import io.kubepods.termination.TerminationLog;
-import io.kubepods.linux.cgroup.Value;
-import io.kubepods.measure.Known;
-import io.kubepods.model.Code;
-import io.kubepods.diagnosis.report.IncidentReport;
-import io.kubepods.diagnosis.report.TerminationReport;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -28,18 +28,22 @@ public final class IncidentReporter {
             TerminationLog log, BiFunction<Problem, Termination, Problem> withValues) {
         return new TerminationReport(
                 log.detailed().stream()
-                        .map(termination -> entry(termination, withValues.apply(TerminationProblems.problem(termination), termination)))
+                        .map(termination -> entry(
+                                termination, withValues.apply(TerminationProblems.problem(termination), termination)))
                         .toList(),
                 log.gaps().all());
     }
 
     public static List<TerminationReport.Entry> entries(List<Termination> terminations) {
-        return terminations.stream().map(termination -> entry(termination, TerminationProblems.problem(termination))).toList();
+        return terminations.stream()
+                .map(termination -> entry(termination, TerminationProblems.problem(termination)))
+                .toList();
     }
 
     /** Describes a termination in one line. */
     public static String line(Termination termination) {
-        return ProblemLine.of(path(termination.namespace(), termination.pod()), TerminationProblems.problem(termination));
+        return ProblemLine.of(
+                path(termination.namespace(), termination.pod()), TerminationProblems.problem(termination));
     }
 
     /** Describes an OOM kill in one line. It always starts with "OOM kill in", so that people can search logs. */
@@ -81,7 +85,9 @@ public final class IncidentReporter {
 
     public static IncidentReport ooms(TerminationLog log, BiFunction<Problem, Termination, Problem> withValues) {
         return new IncidentReport(
-                log.kills().stream().map(termination -> incident(termination, withValues)).toList(),
+                log.kills().stream()
+                        .map(termination -> incident(termination, withValues))
+                        .toList(),
                 log.gapsOfKills().all());
     }
 

@@ -2,9 +2,8 @@ package io.kubepods.diagnosis.report.reporter;
 
 import io.kubepods.diagnosis.problems.Diagnosis;
 import io.kubepods.diagnosis.problems.checks.AuditFinding;
-import io.kubepods.oom.UnattributedMemory;
-import io.kubepods.termination.Termination;
-import io.kubepods.termination.Terminations;
+import io.kubepods.diagnosis.report.PodReport;
+import io.kubepods.diagnosis.tracking.NodeDiagnosis;
 import io.kubepods.linux.cgroup.Cgroup;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Known;
@@ -26,8 +25,9 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.QosClass;
 import io.kubepods.model.kubelet.QosReason;
-import io.kubepods.diagnosis.report.PodReport;
-import io.kubepods.diagnosis.tracking.NodeDiagnosis;
+import io.kubepods.oom.UnattributedMemory;
+import io.kubepods.termination.Termination;
+import io.kubepods.termination.Terminations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -83,9 +83,12 @@ public final class PodReporter {
         List<PodReport.Oom> lastOoms = ooms.stream()
                 .limit(MAX_OOMS)
                 .map(termination -> new PodReport.Oom(
-                        termination.time(), Code.of(Objects.requireNonNull(termination.oom()).cause()), IncidentReporter.killLine(termination)))
+                        termination.time(),
+                        Code.of(Objects.requireNonNull(termination.oom()).cause()),
+                        IncidentReporter.killLine(termination)))
                 .toList();
-        List<Timeline> history = Stream.concat(asked.stream().map(terminations::timeline), history(podTerminations, onlyContainer))
+        List<Timeline> history = Stream.concat(
+                        asked.stream().map(terminations::timeline), history(podTerminations, onlyContainer))
                 .toList();
         return PodReport.builder(pod.namespace(), pod.name(), pod.uid(), terminations.now())
                 .onlyContainer(onlyContainer)
@@ -109,14 +112,20 @@ public final class PodReporter {
 
     /** Starts the report of a pod without a cgroup, from at least one termination, the newest first. */
     public static PodReport.Builder ended(
-            NodeDiagnosis node, List<Termination> podTerminations, @Nullable String onlyContainer, Terminations terminations) {
+            NodeDiagnosis node,
+            List<Termination> podTerminations,
+            @Nullable String onlyContainer,
+            Terminations terminations) {
         Termination last = podTerminations.getFirst();
         Diagnosis diagnosis = about(onlyContainer, node.ofEnded(last.podUid(), last.namespace(), last.pod()));
         Instant dropped = droppedUntil(last.namespace(), last.pod(), terminations);
         return PodReport.builder(last.namespace(), last.pod(), last.podUid(), terminations.now())
                 .onlyContainer(onlyContainer)
                 .verdict(diagnosis.problems(), diagnosis.notes(), notChecked(diagnosis, dropped))
-                .past(IncidentReporter.entries(podTerminations), history(podTerminations, onlyContainer).toList(), dropped);
+                .past(
+                        IncidentReporter.entries(podTerminations),
+                        history(podTerminations, onlyContainer).toList(),
+                        dropped);
     }
 
     private static Diagnosis about(@Nullable String container, Diagnosis diagnosis) {
@@ -136,7 +145,8 @@ public final class PodReporter {
      */
     public static @Nullable Instant droppedUntil(String namespace, String pod, Terminations terminations) {
         Instant lastKept = terminations.log().all().stream()
-                .filter(termination -> termination.namespace().equals(namespace) && termination.pod().equals(pod))
+                .filter(termination -> termination.namespace().equals(namespace)
+                        && termination.pod().equals(pod))
                 .map(Termination::time)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MIN);
@@ -182,7 +192,8 @@ public final class PodReporter {
                         ? KubeletSentences.of(OomScoreAdj.reason(spec, spec.container(container.name()), nodeBytes))
                         : null,
                 Known.positive(container.oomRank()),
-                rankedCount(container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
+                rankedCount(
+                        container.oomRank(), model.shownContainers().stream().map(ContainerState::oomRank)),
                 Stream.of(Finding.values())
                         .filter(container.audit()::has)
                         .map(finding -> new PodReport.Found(Code.of(finding), new AuditFinding(finding).sentence()))

@@ -8,15 +8,15 @@ import io.kubepods.diagnosis.problems.Blame;
 import io.kubepods.diagnosis.problems.BlameWords;
 import io.kubepods.diagnosis.problems.Check;
 import io.kubepods.diagnosis.problems.Edit;
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.FixWords;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Trait;
-import io.kubepods.termination.Shortage;
-import io.kubepods.termination.Termination;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodResources;
+import io.kubepods.termination.Shortage;
+import io.kubepods.termination.Termination;
 import java.util.List;
 import java.util.Objects;
 
@@ -63,7 +63,9 @@ public final class MemoryHog implements Check {
         Blame blame = facts.node().memoryBlame();
         if (blame != null && blame.blames(pod)) {
             return Result.of(addWaitingPods(
-                    holdsTooMuch(heldBytes, request, caused), blame, facts.node().memoryWords()));
+                    holdsTooMuch(heldBytes, request, caused),
+                    blame,
+                    facts.node().memoryWords()));
         }
         if (!isFarAbove(heldBytes, request, facts.node())) {
             return checkEarlierPeak(facts, workingSet, request, caused);

@@ -16,14 +16,14 @@ import io.kubepods.diagnosis.problems.checks.ListenOverflows;
 import io.kubepods.diagnosis.problems.checks.cpu.PodThrottled;
 import io.kubepods.diagnosis.problems.checks.cpu.Throttled;
 import io.kubepods.diagnosis.problems.checks.cpu.ThrottledInBursts;
+import io.kubepods.diagnosis.sizing.FirstEstimate;
+import io.kubepods.diagnosis.sizing.HeapSteps;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.Option;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.ThreadUse;
-import io.kubepods.diagnosis.sizing.FirstEstimate;
-import io.kubepods.diagnosis.sizing.HeapSteps;
 import java.util.OptionalLong;
 import java.util.Set;
 

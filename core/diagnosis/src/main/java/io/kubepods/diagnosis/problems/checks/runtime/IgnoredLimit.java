@@ -5,11 +5,11 @@ import static io.kubepods.diagnosis.problems.HumanUnits.bytes;
 import io.kubepods.diagnosis.problems.Edit;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Step;
+import io.kubepods.diagnosis.sizing.FirstEstimate;
 import io.kubepods.model.kubelet.Resource;
 import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.RuntimeFacts.NodeHeap;
-import io.kubepods.diagnosis.sizing.FirstEstimate;
 
 /** Writes the evidence and the fix for a JVM that may have sized its heap by the node's memory, not by its limit. */
 final class IgnoredLimit {

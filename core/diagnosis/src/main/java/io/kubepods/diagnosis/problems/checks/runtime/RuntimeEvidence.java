@@ -7,10 +7,7 @@ import io.kubepods.diagnosis.problems.Edit;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Raise;
 import io.kubepods.diagnosis.problems.Step;
-import io.kubepods.oom.OomCause;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.oom.log.OomKill;
-import io.kubepods.termination.Termination;
+import io.kubepods.diagnosis.sizing.CpuSteps;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.Resource;
@@ -18,7 +15,10 @@ import io.kubepods.model.runtime.Heap;
 import io.kubepods.model.runtime.Option;
 import io.kubepods.model.runtime.RuntimeFacts;
 import io.kubepods.model.runtime.ThreadUse;
-import io.kubepods.diagnosis.sizing.CpuSteps;
+import io.kubepods.oom.OomCause;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.log.OomKill;
+import io.kubepods.termination.Termination;
 import org.jspecify.annotations.Nullable;
 
 /** Adds what a runtime's settings say about an OOM kill or about throttling. */

@@ -2,10 +2,10 @@ package io.kubepods.diagnosis.problems.checks.storage;
 
 import io.kubepods.diagnosis.problems.HumanUnits;
 import io.kubepods.diagnosis.problems.Problem;
-import io.kubepods.termination.Termination;
 import io.kubepods.measure.storage.DiskSpace;
 import io.kubepods.measure.storage.PodDisk;
 import io.kubepods.model.kubelet.Lifecycle;
+import io.kubepods.termination.Termination;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,8 +17,8 @@ public final class LastDiskUse {
     public static Problem addTo(Problem problem, List<Termination> terminations, DiskSpace space) {
         for (Termination termination : terminations) {
             Lifecycle.Disruption disruption = termination.disruption();
-            PodDisk pod =
-                    space.pods().getOrDefault(termination.podUid(), space.departed().get(termination.podUid()));
+            PodDisk pod = space.pods()
+                    .getOrDefault(termination.podUid(), space.departed().get(termination.podUid()));
             boolean isForDisk = disruption != null && "ephemeral-storage".equals(disruption.resource());
             if (isForDisk
                     && termination.time().equals(problem.time())

@@ -5,10 +5,10 @@ import static io.kubepods.diagnosis.problems.HumanUnits.limit;
 
 import io.kubepods.diagnosis.problems.Alert;
 import io.kubepods.diagnosis.problems.Check;
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.ProblemLine;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
 import io.kubepods.measure.limits.SharedMemory;

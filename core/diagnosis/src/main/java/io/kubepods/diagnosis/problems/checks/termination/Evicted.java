@@ -9,11 +9,11 @@ import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
+import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.termination.Shortage;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
-import io.kubepods.model.kubelet.Lifecycle;
 import java.util.Objects;
 
 /** Reports a pod that the kubelet has evicted, with the resource that was short. */

@@ -5,11 +5,11 @@ import static io.kubepods.diagnosis.problems.HumanUnits.duration;
 
 import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
-import io.kubepods.model.kubelet.ContainerExit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +28,8 @@ final class ExitEvidence {
     /** Returns the terminated container if the termination has one of these causes; otherwise null. */
     static @Nullable TerminatedContainer container(Facts facts, TerminationCause... causes) {
         Termination termination = Objects.requireNonNull(facts.end());
-        return List.of(causes).contains(termination.cause()) && !termination.containers().isEmpty()
+        return List.of(causes).contains(termination.cause())
+                        && !termination.containers().isEmpty()
                 ? termination.containers().getFirst()
                 : null;
     }

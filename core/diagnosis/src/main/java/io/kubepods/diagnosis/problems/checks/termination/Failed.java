@@ -1,17 +1,17 @@
 package io.kubepods.diagnosis.problems.checks.termination;
 
 import io.kubepods.diagnosis.problems.Check;
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
-import io.kubepods.termination.TerminatedContainer;
-import io.kubepods.termination.TerminationCause;
 import io.kubepods.measure.history.Growth;
 import io.kubepods.measure.node.Measurements;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.runtime.Heap;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.TerminationCause;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -4,14 +4,14 @@ import static io.kubepods.diagnosis.problems.HumanUnits.bytes;
 import static io.kubepods.diagnosis.problems.HumanUnits.duration;
 
 import io.kubepods.diagnosis.problems.GrowthWords;
-import io.kubepods.oom.OomIncident;
-import io.kubepods.termination.TerminatedContainer;
-import io.kubepods.termination.Termination;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.history.Growth;
 import io.kubepods.measure.history.Series;
 import io.kubepods.model.runtime.ThreadUse;
+import io.kubepods.oom.OomIncident;
+import io.kubepods.termination.TerminatedContainer;
+import io.kubepods.termination.Termination;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -88,7 +88,8 @@ final class GrowthEvidence {
     private static @Nullable Trend steadyGrowth(Termination termination, TerminatedContainer container) {
         Growth last = container.memory();
         long jumpBytes = last != null && last.shape().is(Growth.Shape.JUMP) ? last.toBytes() - last.fromBytes() : 0;
-        return termination.trendOf(container.container())
+        return termination
+                .trendOf(container.container())
                 .filter(trend -> trend.toBytes() - trend.fromBytes() > jumpBytes)
                 .orElse(null);
     }

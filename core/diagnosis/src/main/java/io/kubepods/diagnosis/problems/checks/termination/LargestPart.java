@@ -1,11 +1,11 @@
 package io.kubepods.diagnosis.problems.checks.termination;
 
+import io.kubepods.linux.procfs.InitProcess;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomMemory;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
-import io.kubepods.linux.procfs.InitProcess;
 import org.jspecify.annotations.Nullable;
 
 /**

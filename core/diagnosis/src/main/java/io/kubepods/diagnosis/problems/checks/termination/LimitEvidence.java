@@ -3,14 +3,14 @@ package io.kubepods.diagnosis.problems.checks.termination;
 import static io.kubepods.diagnosis.problems.HumanUnits.bytes;
 
 import io.kubepods.diagnosis.problems.Cause;
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.checks.limits.OpenFilesNearLimit;
 import io.kubepods.diagnosis.problems.checks.limits.SharedMemoryFull;
 import io.kubepods.diagnosis.problems.checks.limits.ThreadsRefused;
-import io.kubepods.termination.Termination;
 import io.kubepods.measure.limits.SharedMemory;
+import io.kubepods.termination.Termination;
 import java.util.Map;
 import java.util.Objects;
 

@@ -8,10 +8,10 @@ import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
+import io.kubepods.linux.cgroup.Value;
 import io.kubepods.oom.OomIncident;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
-import io.kubepods.linux.cgroup.Value;
 import java.util.Objects;
 
 /** Reports an OOM kill because the node, all pods together, or the pod's QoS class ran out of memory. */
@@ -34,7 +34,9 @@ public final class NodeOomKilled implements Check {
     public Result run(Facts facts) {
         Termination termination = Objects.requireNonNull(facts.end());
         OomIncident oom = termination.oom();
-        if (termination.cause() != TerminationCause.OOM || oom == null || !oom.cause().isOfNode()) {
+        if (termination.cause() != TerminationCause.OOM
+                || oom == null
+                || !oom.cause().isOfNode()) {
             return Result.FINE;
         }
         String limit = Value.isNumber(oom.limitBytes()) ? " of " + bytes(oom.limitBytes()) : "";

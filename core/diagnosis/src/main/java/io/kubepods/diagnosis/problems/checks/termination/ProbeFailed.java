@@ -2,16 +2,16 @@ package io.kubepods.diagnosis.problems.checks.termination;
 
 import io.kubepods.diagnosis.problems.Alert;
 import io.kubepods.diagnosis.problems.Check;
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Step;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
+import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
-import io.kubepods.model.kubelet.Lifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -5,10 +5,10 @@ import static io.kubepods.diagnosis.problems.HumanUnits.limit;
 
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Raise;
+import io.kubepods.model.kubelet.Resource;
 import io.kubepods.termination.Shortage;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
-import io.kubepods.model.kubelet.Resource;
 import java.util.List;
 import java.util.stream.Collectors;
 

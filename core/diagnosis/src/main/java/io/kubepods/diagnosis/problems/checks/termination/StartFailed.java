@@ -5,9 +5,9 @@ import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
+import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.TerminationCause;
-import io.kubepods.model.kubelet.ContainerExit;
 
 /** Reports a container whose command the container runtime could not start. */
 public final class StartFailed implements Check {

@@ -5,9 +5,9 @@ import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
+import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;
-import io.kubepods.model.kubelet.Lifecycle;
 import java.util.Objects;
 
 /** Reports a pod or container that Kubernetes stopped for a reason without a check of its own, such as a taint. */

@@ -6,8 +6,8 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
 import io.kubepods.diagnosis.problems.checks.host.CgroupDrivers;
-import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Killer;
+import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.TerminationCause;
 import java.util.Set;
 

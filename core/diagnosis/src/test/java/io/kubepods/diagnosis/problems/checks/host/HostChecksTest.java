@@ -4,9 +4,9 @@ import static io.kubepods.diagnosis.problems.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.problems.FactsText.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.FactsText;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.checks.IoWait;
 import io.kubepods.diagnosis.problems.checks.cpu.CpuContention;
 import io.kubepods.diagnosis.problems.checks.termination.ProbeFailed;

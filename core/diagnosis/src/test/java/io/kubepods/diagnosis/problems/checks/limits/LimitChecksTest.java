@@ -3,9 +3,9 @@ package io.kubepods.diagnosis.problems.checks.limits;
 import static io.kubepods.diagnosis.problems.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.problems.FactsText.verdict;
 
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.FactsText;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -4,8 +4,8 @@ import static io.kubepods.diagnosis.problems.FactsText.assertVerdict;
 import static io.kubepods.diagnosis.problems.FactsText.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.FactsText;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.checks.cpu.Throttled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,8 +121,8 @@ class RuntimeChecksTest {
     void withoutTheKernelLogNothingIsKnownToBeOutsideTheHeap() {
         String facts =
                 "cause=OOM, watched=true, oom.cause=CONTAINER_LIMIT, oom.limitBytes=1024Mi, name=JVM, isProven=true, heap.isFixed=true, heap.option=-Xmx, heap.bytes=512Mi";
-        String verdict =
-                FactsText.line(TerminationProblems.problem(FactsText.end(runtime(facts).replace("running.0.", "before.0."))));
+        String verdict = FactsText.line(
+                TerminationProblems.problem(FactsText.end(runtime(facts).replace("running.0.", "before.0."))));
         assertVerdict("…find out what fills the memory…", verdict);
         assertEquals(-1, verdict.indexOf("outside the heap"), verdict);
     }
@@ -180,8 +180,8 @@ class RuntimeChecksTest {
         String facts =
                 "cause=OOM, watched=true, oom.cause=CONTAINER_LIMIT, oom.limitBytes=1000Mi, oom.victim.pid=7, oom.victim.anonRss=1000Mi, name=JVM, "
                         + heap.replace("~", "heap.option=-XX:MaxRAMPercentage, heap.bytes=500Mi");
-        String verdict =
-                FactsText.line(TerminationProblems.problem(FactsText.end(runtime(facts).replace("running.0.", "before.0."))));
+        String verdict = FactsText.line(
+                TerminationProblems.problem(FactsText.end(runtime(facts).replace("running.0.", "before.0."))));
         assertVerdict(expected, verdict);
         assertEquals(isOutside, verdict.contains("were outside the heap"), verdict);
     }

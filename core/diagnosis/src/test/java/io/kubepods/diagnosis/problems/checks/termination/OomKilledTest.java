@@ -2,12 +2,12 @@ package io.kubepods.diagnosis.problems.checks.termination;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.FactsText;
 import io.kubepods.diagnosis.problems.Problem;
-import io.kubepods.termination.Termination;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.measure.history.Series;
 import io.kubepods.measure.history.Timeline;
+import io.kubepods.termination.Termination;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -69,7 +69,8 @@ class OomKilledTest {
                 .toList();
         assertEquals(
                 List.of("1 OOM-killed at its memory limit of 272Mi", "2 OOM-killed at its memory limit of 160Mi"),
-                TerminationProblems.summarize(TerminationProblems.judge(kills, FactsText.NOW, _ -> TerminationProblems.Since.DOWN, _ -> {}))
+                TerminationProblems.summarize(TerminationProblems.judge(
+                                kills, FactsText.NOW, _ -> TerminationProblems.Since.DOWN, _ -> {}))
                         .stream()
                         .map(each -> each.count() + " " + each.title())
                         .toList());

@@ -1,8 +1,8 @@
 package io.kubepods.diagnosis.problems.checks.termination;
 
-import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.FactsText;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.TerminationProblems;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
