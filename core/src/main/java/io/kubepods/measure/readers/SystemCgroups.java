@@ -125,14 +125,14 @@ final class SystemCgroups {
         Cgroup cgroup = service.cgroup;
         service.reads++;
         service.isEmpty = cgroups.isEmpty(cgroup.directory());
-        service.kind = service.byName;
+        service.kind = service.kindByName;
         service.cpuMicros = 0;
-        if (service.isEmpty || service.byName == Kind.KUBELET || service.byName == Kind.RUNTIME) {
+        if (service.isEmpty || service.kindByName == Kind.KUBELET || service.kindByName == Kind.RUNTIME) {
             return;
         }
         if (processes.hasProcessWith(KUBELET_OOM_SCORE_ADJ, cgroup, now)) {
             service.kind = Kind.KUBELET;
-        } else if (service.byName == Kind.OTHER && cgroup.children().isEmpty()) {
+        } else if (service.kindByName == Kind.OTHER && cgroup.children().isEmpty()) {
             values.read(new KernelFile(cgroup.directory(), CPU_STAT, KernelFile.Use.RARELY), cpuStat, now);
             service.cpuMicros = cpuStat.get(CpuStat.USAGE_USEC);
         }
