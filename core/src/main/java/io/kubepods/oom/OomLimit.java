@@ -26,8 +26,9 @@ record OomLimit(OomCause cause, long bytes, String source, long unattributedByte
 
     /**
      * Returns the limit that has caused a container's new kills. The kernel log names the cgroup whose limit was hit.
-     * Without the log, it is the lowest cgroup whose memory.events.local has counted an {@code oom}: the kernel counts
-     * it only there, and nowhere if the node ran out of memory (mm/memcontrol.c, mem_cgroup_oom).
+     * Without the log, it is usually the lowest cgroup whose memory.events.local has counted an {@code oom}: the kernel
+     * counts it only there, and nowhere if the node ran out of memory (mm/memcontrol.c, mem_cgroup_oom).
+     * {@link #levelByCounters} has the exceptions.
      *
      * @param container where processes were killed
      * @param report null without the log

@@ -162,7 +162,10 @@ final class KillRecords implements OomRecords {
         waitingSinceNanos = stillWaiting;
     }
 
-    /** Names the kill's container if only one container in the spec has the limit that was hit. */
+    /**
+     * Names the container of a kill at a container's limit, if only one container in the spec has that limit. The pod
+     * must have no resize, and the list of pods must be current.
+     */
     private Termination.Builder namedByLimit(Termination kill) {
         // The kubelet reports no container until it has started all containers of the pod.
         OomIncident oom = requireNonNull(kill.oom());

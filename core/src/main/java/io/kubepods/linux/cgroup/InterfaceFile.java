@@ -81,7 +81,7 @@ public abstract sealed class InterfaceFile implements ValueReader.Values
         }
     }
 
-    /** Returns true if the values were read and no write was seen since, even if they have expired. */
+    /** Returns true if the last read gave valid values and no write was seen since, even if they have expired. */
     final boolean isKnown() {
         return state == State.KNOWN || state == State.EXPIRED;
     }

@@ -14,7 +14,10 @@ import io.kubepods.plugin.objects.Event;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reports a pod in the phase Succeeded or Failed, unless a known termination already explains that. */
+/**
+ * Reports a pod in the phase Succeeded or Failed, but never a deleted pod. Succeeded is hidden only if the pod was
+ * stopped. Failed is hidden by any known problem, and by a note on a termination with a known cause.
+ */
 final class Completed implements PodCheck {
     static final Kind COMPLETED = new Kind(
             "completed", Check.Scope.POD, "The pod or Job has done its work. This is only a note.", "Nothing.");

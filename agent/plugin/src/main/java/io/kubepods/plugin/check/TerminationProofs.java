@@ -276,7 +276,10 @@ final class TerminationProofs {
                 && Duration.between(startedAt, endedAt).toSeconds() <= graceSeconds + 5;
     }
 
-    /** Returns true if the kubelet may have stopped the instance, and no agent or Event can have said why yet. */
+    /**
+     * Returns true if the instance has just exited with 0 or 143, and no agent has recorded that. The kubelet may have
+     * stopped it, and the Event may still come.
+     */
     private boolean isTooEarly(ObservedTermination end, TerminatedContainer instance) {
         ContainerExit exit = instance.exit();
         return !end.isRecorded()

@@ -149,7 +149,10 @@ final class EditCommand {
         return find(workload.template(), "volumes", "name", volume).has("emptyDir");
     }
 
-    /** Resizes the volume at /dev/shm, or mounts a new one in all containers, which share it. False if that fails. */
+    /**
+     * Resizes the volume at /dev/shm, or mounts a new shared one. Only the main containers are searched and get the
+     * mount. Returns false if that fails.
+     */
     private boolean addSharedMemory(String size) {
         List<JsonNode> containers = elements(workload.template(), "containers");
         for (JsonNode each : containers) {

@@ -164,7 +164,7 @@ public record ApiPod(JsonNode json, Pod parsed, Events events, Instant now) {
                 .toList();
     }
 
-    /** Returns the scheduler's message on why the pod has no node; "" unless the scheduler has refused the pod. */
+    /** Returns the message of the condition PodScheduled=False, also that of a scheduling gate; otherwise "". */
     public String refusal() {
         return text(Api.condition(json, "PodScheduled", "False"), "message");
     }

@@ -176,7 +176,10 @@ public record ExplanationText(
                 diagnosis.first());
     }
 
-    /** Returns the open alerts. Others count only if the pod still has their problem, which Events can overrule. */
+    /**
+     * Returns the open alerts, and others if the pod still has their problem, which Events can overrule. With {@code
+     * -c}, the alerts of other containers are dropped.
+     */
     private List<AlertReport> alerts(Replica pod) {
         return pod.alerts().stream()
                 .filter(each -> container.isEmpty() || each.container() == null || container.equals(each.container()))

@@ -52,7 +52,7 @@ public record Basis(Kind kind, long amount, boolean isStep) {
         BESIDE_FIX,
         /** Withholds a value in reports, because the container has a problem with the resource. */
         HAS_PROBLEM,
-        /** Only instances that terminated early are known. No value, but other replicas and runs may still lower it. */
+        /** Withholds the CPU values if only instances that terminated early are known. Their memory still counts. */
         SHORT_RUN,
 
         // Reasons to withhold a value. Their names are label values.

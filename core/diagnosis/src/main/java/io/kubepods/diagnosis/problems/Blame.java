@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A request protects a pod, and a limit slows one down. So the agent recommends a CPU limit only for work that can
  * wait. Otherwise the waiting pods raise their requests.
  *
- * <p>A suspect's <em>excess</em> is its use above its requests. The culprit's excess is larger than that of all other
- * workloads combined. For example, a Job uses 3 cores and requests 0.5, while a waiting server uses 1.5 and requests 1.
- * The excesses are 2.5 and 0.5, so the Job is the culprit.
+ * <p>A suspect's <em>excess</em> is its use above its requests. A new culprit's excess is larger than that of all
+ * other workloads combined. For example, a Job uses 3 cores and requests 0.5, while a waiting server uses 1.5 and
+ * requests 1. The excesses are 2.5 and 0.5, so the Job is the culprit. The culprit of an alert needs only half of the
+ * largest excess to stay.
  *
  * @param culprit null unless one suspect clearly leads, can be told to change, and makes other pods wait
  * @param suspects the workloads and system services that used the resource, the largest excess first

@@ -69,7 +69,7 @@ public final class ContainerDiagnostics {
         return limits == null ? null : limits.sharedMemory;
     }
 
-    /** Returns the forecast of the last sample; null unless the container's memory grows towards a limit. */
+    /** Returns the last sample's forecast; null unless the memory grows towards a limit or the program's own bound. */
     public @Nullable Forecast forecast() {
         return forecast;
     }

@@ -40,7 +40,10 @@ public final class FirstEstimate {
                 .withLimit(Resource.MEMORY, new Need(limit, Kind.OOM_KILL));
     }
 
-    /** Returns about 5 % more after rounding. A VM cannot outgrow its size, so only the hypervisor lacks memory. */
+    /**
+     * Returns about 5 % more after rounding, but at least 100Mi more. A VM cannot outgrow its size, so only the
+     * hypervisor lacks memory.
+     */
     private static long forGuest(long limit) {
         return Resource.MEMORY.roundLimit(limit + Math.max(LEAST_MEMORY_STEP, limit / 40));
     }

@@ -28,8 +28,8 @@ public record Fix(
         Status status,
         List<ResourceSetting> settings,
         List<ResourceSetting> podSettings,
-        /** Where the values come from (the first two constants), or why there are none. */
         @Nullable Long leftToRequest) {
+    /** Where the values come from (the first two constants), or why there are none. */
     public enum Status {
         MEASURED,
         ESTIMATED,

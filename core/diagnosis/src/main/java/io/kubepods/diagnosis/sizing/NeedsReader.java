@@ -231,7 +231,10 @@ final class NeedsReader {
                 thresholdsOf.apply(observed.container().pod().fromApi()));
     }
 
-    /** Returns the next CPU limit of a throttled container; null if no limit throttles it. */
+    /**
+     * Returns the next CPU limit; null if {@code limitThatThrottles} is 0. That includes slight throttling, and a
+     * container that only catches up after waiting for neighbours.
+     */
     private @Nullable Need cpuLimitStep(ContainerDiagnostics observed) {
         ContainerState container = observed.container();
         LimitDelays delays = container.cpu().limitDelays();

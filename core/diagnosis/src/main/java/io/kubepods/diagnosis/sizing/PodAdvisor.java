@@ -37,7 +37,7 @@ final class PodAdvisor {
      * What a pod's recommendation is made of, besides its measurements and the node.
      *
      * @param observed the number of running containers that were observed long enough
-     * @param growing the number of those whose memory grows
+     * @param growing the number of running containers whose memory grows
      * @param ended the terminated instances of the pod's workload. {@code killedRuns} are of that workload too
      */
     record Inputs(

@@ -25,7 +25,7 @@ final class RuntimeNeeds {
 
     private RuntimeNeeds() {}
 
-    /** Returns true if a lower memory limit is known to leave the runtime's heap as it is. */
+    /** Returns true if a lower memory limit is known to leave the heap as it is. A fixed GOMEMLIMIT does not count. */
     static boolean hasFixedHeap(RuntimeFacts runtime) {
         Heap heap = runtime.heap();
         return heap != null && heap.isFixed() && runtime.isProven() && !heap.isWholeRuntime();

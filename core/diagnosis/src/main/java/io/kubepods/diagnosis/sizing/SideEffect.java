@@ -13,7 +13,10 @@ import java.util.function.Function;
 
 /** Something else that changes with the recommended values. */
 public sealed interface SideEffect {
-    /** The pod is BestEffort, so all values are optional. Setting one makes it Burstable. */
+    /**
+     * The pod is BestEffort, so its values are optional, except a request against CPU contention. Setting one makes it
+     * Burstable.
+     */
     record BecomesBurstable() implements SideEffect {}
 
     /** What removing the CPU limit, instead of raising it, would do to the QoS class and to oom_score_adj. */

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class Zombies {
     private Zombies() {}
 
-    /** Adds the zombies and their fix. {@code isShared} is true if the limit covers the pod's other containers too. */
+    /**
+     * Adds the zombies as evidence, and replaces the fix. {@code isShared} is true if the limit covers the pod's other
+     * containers too.
+     */
     static Problem.Builder addTo(Problem.Builder problem, Facts facts, @Nullable Long limit, boolean isShared) {
         for (Measurements each : isShared ? facts.running() : List.of(facts.measured())) {
             Long zombies = each.limitsOrUnknown().zombies();

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The largest part of the memory at an OOM kill, if that was not the killed process. For example, other processes
  * held 900Mi of 1Gi, and the victim 100Mi. No process was larger than the victim, so there were at least 9 others.
  *
- * @param processes the least number of other processes that held it; null if it is unknown, and for {@link Kind#SHMEM}
+ * @param processes a rounded lower bound for the number of other processes that held it; null if it is unknown or
+ *     below 2, and for {@link Kind#SHMEM}
  */
 public record LargestPart(Kind kind, long bytes, @Nullable Long processes) {
     public enum Kind {
@@ -49,7 +50,7 @@ public record LargestPart(Kind kind, long bytes, @Nullable Long processes) {
         return oom.container().isEmpty() || (victim != null && InitProcess.isOfGvisor(victim.command()));
     }
 
-    /** Returns the least number of processes that can have held these bytes; 0 if unknown. */
+    /** Returns a lower bound for the number of processes with these bytes, rounded to the nearest; 0 if unknown. */
     private static long leastProcesses(long bytes, OomKill victim, int adjustment, long limit) {
         // The kernel kills the largest process, so no other one held more. But each point by which the victim has
         // raised its oom_score_adj counts as a thousandth of the limit (oom_badness of mm/oom_kill.c).
