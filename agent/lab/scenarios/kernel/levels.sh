@@ -99,6 +99,7 @@ ask() { nsenter --net="/proc/$(<$state/$1.pid)/ns/net" bash -c 'declare -A ports
 export -f get
 serves() { ask "$1" /readyz 2>/dev/null | grep -q '^HTTP/1.1 200 '; }
 has_reported() { grep -q shop/hungry "$1.log"; }
+has_counted() { ask "$1" /metrics | grep -q '^kubepods_container_oom_kills_total{container="leaker".*} 1'; }
 
 root=kubepods.slice burstable=kubepods.slice/kubepods-burstable.slice
 hungry=$burstable/kubepods-burstable-pod11111111_2222_4333_8444_000000000002.slice
@@ -137,6 +138,9 @@ await killed "$leaker"
 for level in "${levels[@]}"; do
   await has_reported "$level"
   ask "$level" /metrics >/dev/null # drift needs two readings
+done
+for level in "${levels[@]}"; do
+  await has_counted "$level" # a new series is held at 0
 done
 dump dump.0
 expire_readings

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Why a spec gives its QoS class.
  *
  * @param isPodLevel true if {@code spec.resources} decides, and not the containers
- * @param findGap the first thing that keeps a Burstable pod from being Guaranteed; null for the other classes
+ * @param gap the first thing that keeps a Burstable pod from being Guaranteed; null for the other classes
  */
 public record QosReason(
         QosClass qos, boolean isPodLevel, @Nullable Gap gap) {
