@@ -55,11 +55,11 @@ record CadvisorRow(
                 ? labels(cgroup.path(), container.id(), "", pod.namespace(), podName(pod), "")
                 : labels(
                         cgroup.path(),
-                        CadvisorNames.of(pod).ofContainer(pod, container.id(), named),
+                        /* name= */ CadvisorNames.of(pod).ofContainer(pod, container.id(), named),
                         named.image(),
                         pod.namespace(),
                         podName(pod),
-                        named.name());
+                        /* container= */ named.name());
         return new CadvisorRow(labels, cgroup, container, /* root= */ null);
     }
 
