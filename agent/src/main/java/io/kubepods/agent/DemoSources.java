@@ -39,6 +39,7 @@ public final class DemoSources extends Sources {
                 config.metrics());
     }
 
+    /** Simulates 100 ms, and then looks for short CPU bursts. Returns the nanoseconds until the next call. */
     @Override
     long samplePeriods() {
         demo.beforePeriodSample(sampler);

@@ -53,10 +53,12 @@ public final class Recovery {
         boolean isOwn = pod.uid().equals(record.podUid());
         boolean isDeleted = pod.lifecycle().isDeleted();
         boolean isSuccessor = !isOwn && !isDeleted && pod.name().equals(record.pod());
+        // The record's isLimitRaised and isOver are true or null, never false. Once true, they stay true.
         boolean isRaised = record.isLimitRaised() != null || ((isOwn || isSuccessor) && changeOfLimit(record, pod) > 0);
         boolean wasOver = record.isOver() != null;
         if (isOwn) {
             boolean isOver = wasOver || runsWithHigherLimit(record, pod) || (isDeleted && isOver(record, pod, now));
+            // accepted() has the ids of the problems that the pod's annotation accepts. Only the own pod updates them.
             return record.toBuilder()
                     .workload(pod.workload())
                     .reviewed(pod.accepted(), isOver, isRaised)
@@ -170,7 +172,7 @@ public final class Recovery {
     public static int changeOfLimit(Termination record, Pod pod) {
         PodSpec spec = pod.info().spec();
         boolean isOwn = pod.uid().equals(record.podUid());
-        // Without a resize, another limit in the spec means that the kernel's differs from it.
+        // Only a resize changes the own pod's limit. Without one, a difference is between the spec and the kernel.
         if (!spec.isKnown() || (isOwn && spec.resize() != Resize.DONE)) {
             return 0;
         }
@@ -181,11 +183,12 @@ public final class Recovery {
         if (oom == null || !Value.isNumber(oom.limitBytes())) {
             return 0;
         }
-        // A resize cures only the kills before it.
+        // A resize cures only the kills before it. For a kill after a resize, resizedToBytes is the spec's limit then.
         long oldBytes = isOwn ? requireNonNullElse(record.resizedToBytes(), oom.limitBytes()) : oom.limitBytes();
         Set<Integer> changes = memoryLimits(record, spec)
                 .map(limitBytes -> compareMemory(limitBytes, oldBytes))
                 .collect(Collectors.toSet());
+        // If any of several possible limits is unchanged, the kill may have hit that one.
         return changes.isEmpty() || changes.contains(0) ? 0 : Collections.max(changes);
     }
 

@@ -27,12 +27,12 @@ public record ContainerSpec(
         this(name, resources, sidecar, false, List.of(), RuntimeSettings.NONE);
     }
 
-    /** The requests, rounded up for this container alone. */
+    /** Returns the requests of this container alone, rounded up to whole millicores and bytes. */
     public Quantities requests() {
         return resources.requests().rounded();
     }
 
-    /** The limits, rounded up for this container alone. */
+    /** Returns the limits of this container alone, rounded up to whole millicores and bytes. */
     public Quantities limits() {
         return resources.limits().rounded();
     }

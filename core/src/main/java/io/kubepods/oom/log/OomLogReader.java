@@ -286,7 +286,10 @@ public final class OomLogReader {
         return reportSequence != NONE && hasNoKill && sequence - reportSequence <= MAX_REPORT_RECORDS;
     }
 
-    /** Handles the "Tasks in" line. It follows the victim's line, or its summary if the victim exited by itself. */
+    /**
+     * Handles the "Tasks in" line. It follows the victim's line, or its summary if the victim exited by itself. Usually
+     * the current report goes on. Otherwise {@link #startReport} clears all its fields, but keeps {@link #heldKill}.
+     */
     private void startGroupKill(String path, KmsgRecord last) {
         OomKill victim = heldKill;
         if (victim != null && victim.role() == Role.MEMBER) {
@@ -298,6 +301,8 @@ public final class OomLogReader {
             passOn();
             startReport(last.sequence()); // the victim's line was lost, or is already passed on
         }
+        // Corrects the kill that is still held. A kill that was passed on above is not held again: it belongs to an
+        // earlier group, so it has a cgroup, and it is no MEMBER.
         if (victim != null && (victim.role() == Role.MEMBER || victim.taskMemcg() == null)) {
             heldKill = victim.with(reportSequence, Role.VICTIM, /* oomMemcg= */ null, path, OomMemory.of(memory));
         }

@@ -44,7 +44,7 @@ final class DiskUsers {
     private final CgroupReader reader;
     private final DiskStats machine;
     private final List<User> users = new ArrayList<>();
-    private final CgroupSample sample = new CgroupSample();
+    private final CgroupSample sample = new CgroupSample(); // shared by all users; each read() overwrites it
     private final long[] reading = new long[Traffic.COUNTERS];
 
     /** The main user of each device. Computed when a report asks, and valid until the next read. */
@@ -57,12 +57,12 @@ final class DiskUsers {
         final Cgroup cgroup;
         final List<Traffic> disks = new ArrayList<>(0);
 
-        /** True if a disk that is new in its io.stat was unused at the last read. An empty file may also be a failed read. */
-        boolean isKnown;
+        /** True if a disk that is new in its io.stat had no traffic at the last read, so it starts from zero. */
+        boolean startsDisksAtZero;
 
-        User(Cgroup cgroup, boolean isKnown) {
+        User(Cgroup cgroup, boolean startsDisksAtZero) {
             this.cgroup = cgroup;
-            this.isKnown = isKnown;
+            this.startsDisksAtZero = startsDisksAtZero;
         }
 
         @Nullable
@@ -116,7 +116,8 @@ final class DiskUsers {
             } else {
                 user.disks.clear();
             }
-            user.isKnown = isWanted && sample.ioStat().size() > 0;
+            // The sample has this user's io.stat, which was just read. An empty one may also be a failed read.
+            user.startsDisksAtZero = isWanted && sample.ioStat().size() > 0;
         }
         isReading = doesAnyWait;
         readAt = now;
@@ -130,7 +131,7 @@ final class DiskUsers {
             if (traffic == null) {
                 traffic = new Traffic(stat.device(i));
                 user.disks.add(traffic);
-                if (user.isKnown) {
+                if (user.startsDisksAtZero) {
                     traffic.add(readAt, ZERO);
                 }
             }

@@ -66,7 +66,7 @@ final class LimitsReader {
     /** Starts to count refused threads for the cgroup of a pod, or of all pods. Ignores other cgroups. */
     void add(Cgroup cgroup) {
         if (cgroup.role() == CgroupName.Role.POD || cgroup.role() == CgroupName.Role.KUBEPODS) {
-            refusals.add(cgroup, null);
+            refusals.add(cgroup, /* container= */ null);
         }
     }
 
@@ -76,12 +76,14 @@ final class LimitsReader {
         refusals.remove(cgroup, now);
     }
 
+    /** Runs the due counts and searches. {@code hasPidsEvent} is true if pids.events of any cgroup has changed. */
     void tick(boolean hasPidsEvent, long now) {
         refusals.tick(hasPidsEvent, now);
-        files.beginRound(false);
+        files.beginRound(/* isThorough= */ false);
         int searchesLeft = SEARCHES_PER_TICK;
         for (int i = 0; i < tracks.size(); i++) {
             LimitsTrack track = tracks.get(i);
+            // descriptors is /proc/PID/fd of the process that the last search found; null if there is none to count.
             boolean isCountDue = track.descriptors != null && now - track.countDueAt >= 0;
             if (track.earlySearches > 0 && now - track.searchDueAt >= 0 && searchesLeft-- > 0) {
                 findFullestProcess(track, now);
@@ -120,7 +122,7 @@ final class LimitsReader {
     }
 
     void readForScrape(long now) {
-        files.beginRound(false);
+        files.beginRound(/* isThorough= */ false);
         int searchesLeft = SEARCHES_PER_SCRAPE;
         for (int i = 0; i < tracks.size() && searchesLeft > 0; i++) {
             LimitsTrack track = tracks.get(i);
@@ -134,7 +136,7 @@ final class LimitsReader {
 
     void readForReport(long now) {
         refusals.readAll(now);
-        files.beginRound(true);
+        files.beginRound(/* isThorough= */ true);
         for (LimitsTrack track : tracks) {
             findFullestProcess(track, now);
             track.zombies = mayLackThreads(track) ? zombies.count(track.container.processes(), now) : null;
@@ -160,11 +162,12 @@ final class LimitsReader {
         Cgroup pod = track.container.cgroup().parent();
         long shmem = pod == null ? Value.ABSENT : pod.sample().memoryStat(MemoryStat.SHMEM);
         if (shmem < SharedMemory.MIN_BYTES) {
-            track.sharedMemory = null;
-        } else if (init == null) {
-            track.sharedMemory = new SharedMemory(null, null, shmem, false);
+            track.sharedMemory = null; // too little to matter, or unknown
+        } else if (init == null) { // without a process, the agent cannot look at the mount
+            track.sharedMemory =
+                    new SharedMemory(/* sizeBytes= */ null, /* usedBytes= */ null, shmem, /* isVolume= */ false);
         } else if (track.mountsCheck.isDue(Recheck.FIVE_MINUTES, now)
-                || track.sharedMemory != null
+                || track.sharedMemory != null // it may have been nearly full, or could not be read
                 || init != track.mountsOf
                 || shmem != track.shmemOfPod) {
             track.sharedMemory = sharedMemory.read(init.pid(), shmem, now);

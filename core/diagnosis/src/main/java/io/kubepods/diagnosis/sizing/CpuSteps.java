@@ -32,20 +32,21 @@ public final class CpuSteps {
     private CpuSteps() {}
 
     /**
-     * Returns the limit for a throttled container. Throttled time is no demand, because it is summed over all CPUs on which a thread waits.
-     * The delay of the bursts shows how much work waited.
+     * Returns the next limit for a throttled container, in millicores. Throttled time is no demand, because it is
+     * summed over all CPUs on which a thread waits. The delay of the bursts shows how much work waited.
      *
      * @param limit the limit that throttles the container, in cores
      * @param burstCores the limit that its delayed bursts need; 0 if none was delayed
      * @param isAtLimit true if the container does not catch up with its work
      */
     public static Need limit(CpuUse use, double limit, double burstCores, boolean isAtLimit, AdviceSettings settings) {
+        // runnable is the average use plus the throttled time, in cores. ONE_THREAD is 1.15, for inexact readings.
         boolean neverRests = use.runnable() >= NEARLY_ONE_CORE && use.average() >= limit / 2;
         if (neverRests && use.runnable() <= ONE_THREAD && limit < 1) {
             return new Need(Resource.CORE, Kind.THROTTLED); // one busy thread
         }
         if (isAtLimit || (neverRests && burstCores == 0)) {
-            return new Need(atLimit(millis(limit)), new Basis(Kind.THROTTLED, millis(limit), true), null);
+            return new Need(atLimit(millis(limit)), new Basis(Kind.THROTTLED, millis(limit), /* isStep= */ true), null);
         }
         double wanted = Math.max(Math.max(1 + settings.cpuMargin(), FirstEstimate.LEAST_RAISE) * limit, burstCores);
         if (burstCores <= ONE_THREAD && limit < 1) {
@@ -53,7 +54,7 @@ public final class CpuSteps {
         }
         double maxCores = highestNext(limit);
         Basis basis = wanted > maxCores ? Basis.step(Kind.THROTTLED) : new Basis(Kind.THROTTLED);
-        return new Need(millis(Math.min(wanted, maxCores)), basis, null);
+        return new Need(millis(Math.min(wanted, maxCores)), basis, /* doubt= */ null);
     }
 
     /** Returns the highest limit that one step can reach, in cores. For example, 0.2 gives 0.8, and 2 gives 6. */
@@ -94,14 +95,15 @@ public final class CpuSteps {
      * Returns a request in millicores for the container's bursts. On a busy node, a container gets about the CPUs that
      * it requests. With half of its bursts' size, each takes two periods, and more than their size hardly helps. The
      * largest bursts may only catch up with waiting work, so all steps are bounded. A small request rises at once to
-     * half of the bursts' size, but at most to one core or twice the usual use, whichever is higher.
+     * half of the bursts' size, but at most to one core or twice the usual use, whichever is higher. For example, with
+     * a usual use of 0.2 cores and bursts of 2 cores, 100m rises to 1000m, and 400m to 1600m.
      */
     private static long requestForBursts(CpuUse use, long requestInSpec) {
         double burstCores = Math.max(use.usual(), use.highest());
-        long step = Math.min(
+        long stepMillis = Math.min(
                 Math.min((long) (LARGEST_STEP * requestInSpec), 2 * requestInSpec + millis(CORES_ABOVE_DOUBLE)),
                 millis(burstCores));
-        double forBursts = Math.min(burstCores / 2, Math.max(1, 2 * use.usual()));
-        return Math.max(step, millis(Math.max(forBursts, FirstEstimate.LEAST_RAISE * use.usual())));
+        double halfBurstCores = Math.min(burstCores / 2, Math.max(1, 2 * use.usual()));
+        return Math.max(stepMillis, millis(Math.max(halfBurstCores, FirstEstimate.LEAST_RAISE * use.usual())));
     }
 }

@@ -31,7 +31,9 @@ public final class HeapSteps {
     }
 
     /**
-     * Returns the largest heap that keeps the program at 95 % of the limit or less. Empty if that is not worth a rollout.
+     * Returns the largest heap for this limit. Empty if it adds less than 20 %, which is not worth a rollout. The heap
+     * gets at most 75 % of the limit, and leaves room for 5/4 of {@code besideBytes}. The two bounds meet where that
+     * memory is 20 % of the limit, so the program uses at most 75 + 20 = 95 %. For GOMEMLIMIT, it is 90 + 8 = 98 %.
      *
      * @param besideBytes the memory that the program uses outside its heap; not positive if unknown
      */
