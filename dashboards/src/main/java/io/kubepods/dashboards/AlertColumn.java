@@ -34,6 +34,7 @@ final class AlertColumn {
     private static List<Object> mappings() {
         List<Object> mappings = new ArrayList<>();
         mappings.add(ofPattern("^Kubepods(\\w+),.*true$", text("$1: maybe a leak"))); // the label leak is true
+        mappings.add(ofPattern("^Kubepods(\\w+),.*,overloaded,*$", text("$1: overloaded")));
         mappings.add(reason("([^,_]+)_([^,_]+)", "$2 $3"));
         mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4"));
         mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4 $5"));
