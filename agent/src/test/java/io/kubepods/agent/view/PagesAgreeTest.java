@@ -154,6 +154,15 @@ class PagesAgreeTest {
         assertAll(checks);
     }
 
+    /** The fix raises only limits. Both containers request 100m, and their higher requests are optional. */
+    @Test
+    void thePodsOwnRequestRisesOnlyWithThoseOfItsContainers() throws Exception {
+        String request = "spec.resources.requests.cpu";
+        assertEquals("200m", inBlock(blocks("invoices"), "", request));
+        assertFalse(page("invoices").contains("Also raise " + request));
+        assertEquals("540m", inBlock(blocksWithOptionalRaises("invoices"), "", request));
+    }
+
     @Test
     void noBlockHasAnEmptyField() throws Exception {
         for (String pod : pods()) {

@@ -2,7 +2,6 @@ package io.kubepods.diagnosis.report.reporter;
 
 import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.problems.Diagnosis;
-import io.kubepods.diagnosis.problems.Edit;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Raise;
 import io.kubepods.diagnosis.readers.ContainerDiagnostics;
@@ -20,6 +19,7 @@ import io.kubepods.model.Code;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Quantities;
 import io.kubepods.model.kubelet.Resource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -167,56 +167,51 @@ public final class AdviceReporter {
 
     /** The recommended resources for a pod's page. A container that was not observed yet has them if its fix has a value. */
     static List<PodReport.Recommended> recommended(List<Recommendation> measured, PodSpec spec, Diagnosis ofPod) {
-        Stream<PodReport.Recommended> ofFixes = spec.allContainers()
+        Stream<Recommendation> ofFixes = spec.allContainers()
                 .filter(container ->
                         measured.stream().noneMatch(each -> each.container().equals(container.name())))
-                .map(container ->
-                        recommended(Recommendation.unobserved(container.name(), container.resources()), ofPod))
-                .filter(each -> hasRaise(each.settings()));
-        return Stream.concat(measured.stream().map(each -> recommended(each, ofPod)), ofFixes)
+                .map(container -> Recommendation.unobserved(container.name(), container.resources()))
+                .filter(each -> hasRaise(settingsBesideFixes(each, ofPod)));
+        List<Recommendation> all = Stream.concat(measured.stream(), ofFixes).toList();
+        List<AdviceReport.Setting> ofContainers = all.stream()
+                .flatMap(each -> settingsBesideFixes(each, ofPod).stream())
                 .toList();
+        return all.stream().map(each -> recommended(each, ofContainers, ofPod)).toList();
     }
 
     private static boolean hasRaise(List<AdviceReport.Setting> settings) {
         return settings.stream().anyMatch(each -> each.is(ResourceSetting.Change.RAISE));
     }
 
-    private static PodReport.Recommended recommended(Recommendation measured, Diagnosis ofPod) {
+    /** Returns a container's settings. A raise that its fixes do not need is optional. */
+    private static List<AdviceReport.Setting> settingsBesideFixes(Recommendation measured, Diagnosis ofPod) {
         List<Problem> problems = ofPod.about(measured.container()).problems();
-        Recommendation advice = measured.withProblems(resourcesWithProblems(problems));
-        List<SideEffect> notes = Stream.concat(
-                        advice.podSettings().stream().map(SideEffect.PodNeedsMore::new), advice.notes().stream())
+        return settings(measured.withProblems(resourcesWithProblems(problems)), problems).stream()
+                .map(each -> OptionalRaises.ofContainer(each, problems))
                 .toList();
+    }
+
+    /** Returns one container's block. {@code ofContainers} has the settings of all the pod's containers. */
+    private static PodReport.Recommended recommended(
+            Recommendation measured, List<AdviceReport.Setting> ofContainers, Diagnosis ofPod) {
+        Recommendation advice = measured.withProblems(
+                resourcesWithProblems(ofPod.about(measured.container()).problems()));
+        List<AdviceReport.Setting> podSettings = new ArrayList<>();
+        List<SideEffect> notes = new ArrayList<>();
+        for (ResourceSetting each : advice.podSettings()) {
+            var shown = OptionalRaises.ofPod(setting(each.nameInPod(), each), ofContainers, ofPod.problems());
+            podSettings.add(shown);
+            if (!shown.isBecauseOf(Basis.Kind.BESIDE_FIX)) {
+                notes.add(new SideEffect.PodNeedsMore(each));
+            }
+        }
+        notes.addAll(advice.notes());
         return new PodReport.Recommended(
                 advice.container(),
                 observedMinutes(advice),
-                settings(advice, problems).stream()
-                        .map(each -> optionalIfNotInFix(each, problems))
-                        .toList(),
-                podSettings(advice),
+                settingsBesideFixes(measured, ofPod),
+                List.copyOf(podSettings),
                 notes.stream().map(AdviceSentences::of).toList());
-    }
-
-    /** Marks a raise as optional if the fixes change only other settings of its resource. The YAML then has the same changes as the fixes. */
-    private static AdviceReport.Setting optionalIfNotInFix(AdviceReport.Setting setting, List<Problem> problems) {
-        String resource = setting.setting().substring(setting.setting().lastIndexOf('.'));
-        List<String> fixed = problems.stream()
-                .flatMap(problem -> problem.edits().stream())
-                .map(Edit::field)
-                .filter(field -> field.endsWith(resource))
-                .toList();
-        if (!setting.is(ResourceSetting.Change.RAISE) || fixed.isEmpty() || fixed.contains(setting.setting())) {
-            return setting;
-        }
-        Basis reason = new Basis(Basis.Kind.BESIDE_FIX);
-        return new AdviceReport.Setting(
-                setting.setting(),
-                setting.now(),
-                setting.recommended(),
-                setting.need(),
-                setting.change(),
-                AdviceSentences.of(reason),
-                Code.of(reason.kind()));
     }
 
     /** Returns the setting with the value from a problem's fix, if that differs from the recommended one. */
