@@ -26,7 +26,8 @@ final class FiringDemo {
     }
 
     static JsonNode awaitAlerts(RunningPrometheus prometheus) throws Exception {
-        prometheus.await("1", "count(ALERTS{alertstate='firing'}) >= bool 11");
+        // The rules are evaluated one after the other, so wait for all twelve alerts of the demo.
+        prometheus.await("1", "count(ALERTS{alertstate='firing'}) >= bool 12");
         // On a busy machine, one late scrape makes KubepodsAgentDown pending.
         return JsonMapper.shared()
                 .readTree(prometheus.get("/api/v1/alerts"))
