@@ -27,6 +27,8 @@ final class KilledReplicas {
 
     KilledReplicas(Path directory) throws IOException {
         node = PlainNode.withKubepods(directory.resolve("node"));
+        node.writeEvents(PlainNode.KUBEPODS);
+        node.writeEvents(PlainNode.BURSTABLE);
         Files.writeString(node.procfs.resolve("meminfo"), "MemTotal: 8388608 kB\n");
     }
 
