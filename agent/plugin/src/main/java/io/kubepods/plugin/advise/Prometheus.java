@@ -196,7 +196,7 @@ public final class Prometheus {
         };
     }
 
-    /** Builds the request with its credentials. Error messages repeat no flag's value, which may have a password. */
+    /** Builds the request with its credentials. Error messages repeat no URL or header, which may have a password. */
     private HttpRequest.Builder request() {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder().header("Content-Type", "application/x-www-form-urlencoded");

@@ -79,7 +79,7 @@ public record Coverage(
         return new Coverage(nodes, all, notes, noAgent);
     }
 
-    /** Returns the entries of {@link #unanswered} whose node should have had an agent. */
+    /** Returns the entries of {@link #unanswered} without the nodes for which {@link #lacksAgent} is true. */
     public Map<String, String> failedAgents() {
         Map<String, String> failed = new TreeMap<>(unanswered);
         failed.keySet().removeIf(this::lacksAgent);

@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
  * that a pod's problem is over. It drops the others while it lists.
  */
 final class WorkloadCollector {
-    /** The most Deployments that are kept for their terminating pods. Each takes a request for its ReplicaSets. */
+    /** The most Deployments that are kept for their ended or terminating pods. Each takes a request for ReplicaSets. */
     private static final int MAX_WITH_ENDED_PODS = 10;
 
     private final ObjectCollector objects;
