@@ -1,5 +1,5 @@
 /**
- * Generates the alerting rules that read {@code kubepods_alert}. {@link AlertTable} has a row for each alert.
+ * Generates the alerting rules that read {@code kubepods_alert}. Start at {@link AlertTable}.
  *
  * <h2>Terms</h2>
  *
