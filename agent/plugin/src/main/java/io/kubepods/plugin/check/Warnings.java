@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Adds a note for each of a pod's warning Events that no problem accounts for, up to three. */
+/** Adds up to three notes for warning Events that no problem accounts for. Skips those that are normal or over. */
 final class Warnings implements Amendment {
     static final Kind WARNING = new Kind(
             "warning",
