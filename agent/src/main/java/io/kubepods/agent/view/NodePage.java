@@ -78,7 +78,7 @@ record NodePage(
         return node.alerts().stream().filter(alert -> isShown(alert, problems)).toList();
     }
 
-    /** Applies the filter. A node's alert shows with its culprit and its victims, or always if it names no pods. */
+    /** Applies the filter. A node's alert shows with its culprit and its victims, or always if no pod causes it. */
     private boolean isShown(AlertReport alert, Set<String> selectedProblems) {
         if (alert.pod() != null) {
             return query.matches(alert.namespace(), alert.podPath() + "/" + Objects.toString(alert.container(), ""));

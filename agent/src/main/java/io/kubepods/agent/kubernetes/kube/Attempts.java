@@ -13,7 +13,7 @@ record Attempts(ApiServer server, Connection connection, LongSupplier nanos) {
         T send(Login login) throws ApiException, InterruptedException;
     }
 
-    /** Returns the result of the first attempt that succeeds. The timeout covers all attempts and waits. */
+    /** Returns the result of the first attempt that succeeds. The timeout limits the retries, not an attempt. */
     <T> T send(Duration timeout, Request<T> request) throws ApiException, InterruptedException {
         Credentials credentials = server.user().credentials();
         Login login = credentials.get();

@@ -24,7 +24,7 @@ interface Credentials {
         }
     }
 
-    /** Returns the login for each request, a few times in 5 minutes. Fails with {@link ApiException.Reason#TOKEN}. */
+    /** Returns the current login. Called for each request. Fails with {@link ApiException.Reason#TOKEN}. */
     Login get() throws ApiException, InterruptedException;
 
     /** Records that the server has answered this login with 401. */

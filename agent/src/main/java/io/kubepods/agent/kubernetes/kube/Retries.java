@@ -20,7 +20,7 @@ final class Retries {
     private int retryCount;
     private Duration timeLeft;
 
-    /** Creates the retries of one request. The timeout covers all attempts, and the waits between them. */
+    /** Creates the retries of one request. They stop when attempts and waits have used up the timeout. */
     Retries(Duration timeout) {
         timeLeft = timeout;
     }

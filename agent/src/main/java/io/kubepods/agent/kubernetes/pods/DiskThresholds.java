@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 record DiskThresholds(Map<Signal, List<EvictionThreshold>> known, boolean enforcesLimits) {
     /**
      * Reads the thresholds from the kubelet's configuration. If that is a missing node, estimates them from the status
-     * of the Node: with 100 GiB of capacity and 95 GiB allocatable, the threshold is 5 %.
+     * of the Node: with 100 GiB of capacity and 95 GiB allocatable, the threshold is 5 %. At most, it is the default.
      */
     static DiskThresholds read(JsonNode nodeStatus, JsonNode config) {
         Map<Signal, List<EvictionThreshold>> known = new EnumMap<>(Signal.class);

@@ -110,7 +110,7 @@ public final class LifecycleReader {
         return found.isMissingNode() ? find(parent, otherList, "name", name) : found;
     }
 
-    /** Returns the container's restart policy, or else the pod's. An init container does not rerun after a success. */
+    /** Returns the container's restart policy, or else the pod's. An init container inherits Always as OnFailure. */
     static RestartPolicy policy(JsonNode spec, JsonNode container) {
         String ownPolicy = text(container, "restartPolicy");
         boolean isInit =
