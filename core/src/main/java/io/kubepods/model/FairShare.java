@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 
 /**
  * Shortens a list fairly: the namespace with the most entries loses its oldest. So every namespace keeps its newest
- * entry, as long as the list has room for one of each. All bounded lists use this rule. For example, a list has three
- * entries of A and an older one of B. Trimming it to three removes the oldest of A.
+ * entry, as long as the list has room for one of each. For example, a list has three entries of A and an older one of
+ * B. Trimming it to three removes the oldest of A.
  */
 public final class FairShare<T> {
     /** The functions that group the entries: first by namespace, and then inside it. */

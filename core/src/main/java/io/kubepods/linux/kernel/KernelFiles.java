@@ -1,6 +1,6 @@
 package io.kubepods.linux.kernel;
 
-/** Reads pseudo-files. All of the kernel's files are read through it, so tests can make a single file fail. */
+/** Reads pseudo-files. Tests replace this interface to make a single file fail. */
 @FunctionalInterface
 public interface KernelFiles {
     /**

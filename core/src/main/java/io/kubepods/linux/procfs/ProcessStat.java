@@ -28,7 +28,7 @@ final class ProcessStat {
 
     private ProcessStat() {}
 
-    /** Returns the field with this number, from 1; {@link Value#ABSENT} if the text lacks it or may end inside it. */
+    /** Returns the field with this number, 3 or more; {@link Value#ABSENT} if it is missing or may be cut off. */
     static long number(byte[] text, int length, int field) {
         int nameEnd = nameEnd(text, length);
         if (nameEnd < 0) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a pod that say why its containers terminate. An <i>instance</i> is one run of a container.
  *
- * @param deletion the deadline of the deletion; null unless the pod is being deleted with a grace period
+ * @param deletion the deadline of the deletion; null unless the pod is being deleted with a grace period of over 1 s
  * @param graceSeconds {@code spec.terminationGracePeriodSeconds}
  * @param containers the containers by name; empty if the spec is too large
  * @param isRestartingAll true while a restart rule makes the kubelet remove all containers
@@ -51,7 +51,7 @@ public record Lifecycle(
     /**
      * The settings and the status that decide when one container is restarted.
      *
-     * @param policy the container's own restart policy, or else the pod's
+     * @param policy the container's own policy, or else the pod's. An init container inherits Always as OnFailure
      * @param version a hash of the settings whose change makes the kubelet restart it. The state file has it
      * @param canRestartAll true if it has a rule with the action RestartAllContainers
      * @param hasExecProbe true if its liveness or readiness probe runs a command
@@ -90,7 +90,7 @@ public record Lifecycle(
      *
      * @param type liveness, startup or readiness. {@link Lifecycle#probes} has only the first two, because their
      *     failure makes the kubelet kill the container
-     * @param withinSeconds the container's age by which a startup probe has passed or failed; null for a liveness probe
+     * @param withinSeconds the container's age by which a startup probe has passed or failed; null for other probes
      */
     public record Probe(
             String container,

@@ -55,7 +55,7 @@ public record Pod(
 
     /**
      * Returns a copy that is marked as deleted and terminating, for a pod that the API no longer has. Returns this pod
-     * if it has that mark already, or if its spec is unknown.
+     * if it has that mark already, or if its spec is unknown for another reason than its size.
      */
     public Pod ending() {
         boolean hasSpec = info.spec().isKnown() || info.spec().isTooLarge();

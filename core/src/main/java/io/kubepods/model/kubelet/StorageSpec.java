@@ -8,7 +8,7 @@ import java.util.Map;
  * What a pod's spec says about disk space. Amounts are in bytes, and 0 means none.
  *
  * @param request the whole pod's request of ephemeral-storage
- * @param limit the whole pod's limit of ephemeral-storage: the sum of the limits, even if some containers have none
+ * @param limit the whole pod's limit of ephemeral-storage: the highest sum at any time, even if some limits are unset
  * @param containerLimits each container's limit by its name, without init containers
  * @param sidecarLimits each sidecar's limit by its name
  * @param volumes the volumes that the pod can fill

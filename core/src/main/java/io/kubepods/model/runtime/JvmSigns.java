@@ -30,7 +30,7 @@ public record JvmSigns(
     /** The most addresses for one thread: a stack, and an arena of glibc's malloc. */
     private static final long MAX_BYTES_PER_THREAD = 66L << 20;
 
-    /** Returns the heap that the JVM has if it missed its limit; null if it found it, or that makes no difference. */
+    /** Returns the JVM's heap if it missed its limit; null if it did not, or if that heap is unknown or irrelevant. */
     RuntimeFacts.@Nullable NodeHeap nodeHeap(Map<Option, Double> options, long limitBytes) {
         if ((areControllersListed && leastVersion >= FIRST_WITH_CGROUP_V2) || nodeBytes <= limitBytes) {
             return null;

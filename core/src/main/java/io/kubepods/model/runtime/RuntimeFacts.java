@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param name {@link #JVM}, {@link #NODE}, {@link #DOTNET} or {@link #GO}; null for other programs
  * @param isProven false if the settings are from the spec alone, and the process may have others
  * @param choosesCollector true for a JVM that may choose its garbage collector by the limits
- * @param threads the CPU use of its threads; also null if the container is too calm for that to matter
+ * @param threads the CPU use of its threads; also null unless the container is a busy JVM or uses about one core
  * @param pid the process that has this heap
  * @param uncheckedHeap why the size of the heap is unknown or in doubt
  * @param defaultHeapBytes the heap of a JVM for which no visible option decides it
