@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * the severity 80. If the container runs again, that is 67 for ten minutes, then 40, and 0 after an hour.
  */
 public final class TerminationProblems {
-    /** The time for which a termination has its full severity. */
+    /** The time for which a termination is new. After that, it has at most half of its full severity. */
     public static final Duration JUST_NOW = Duration.ofMinutes(10);
 
     private static final Duration RECENT = Duration.ofHours(1);

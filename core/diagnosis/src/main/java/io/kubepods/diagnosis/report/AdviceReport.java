@@ -45,7 +45,7 @@ public record AdviceReport(
     /**
      * A {@link ResourceSetting} with its amounts as Kubernetes quantities, such as {@code 450m}.
      *
-     * @param need the amount that the container needs; null if the agent gives no advice
+     * @param need the amount that the container needs; null if that is unknown, even if a fix recommends a value
      */
     public record Setting(
             String setting,

@@ -130,7 +130,7 @@ public record ContainerReport(
 
     public record LastOom(Instant time, Code<OomCause> cause) {}
 
-    /** The container's last termination. {@code throttled} is true if most periods before it were throttled. */
+    /** The container's last termination. {@code throttled} is true if at least half of its periods were throttled. */
     public record LastTermination(
             Instant time,
             Code<TerminationCause> cause,

@@ -183,7 +183,7 @@ public final class AdviceReporter {
         return settings.stream().anyMatch(each -> each.is(ResourceSetting.Change.RAISE));
     }
 
-    /** Returns a container's settings. A raise that its fixes do not need is optional. */
+    /** Returns a container's settings. A raise is optional if fixes change only its resource's other settings. */
     private static List<AdviceReport.Setting> settingsBesideFixes(Recommendation measured, Diagnosis ofPod) {
         List<Problem> problems = ofPod.about(measured.container()).problems();
         return settings(measured.withProblems(resourcesWithProblems(problems)), problems).stream()

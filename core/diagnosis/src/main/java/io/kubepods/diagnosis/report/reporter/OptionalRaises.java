@@ -8,7 +8,7 @@ import io.kubepods.diagnosis.sizing.ResourceSetting.Change;
 import io.kubepods.model.Code;
 import java.util.List;
 
-/** Marks the recommended raises that no fix needs as optional. A pod's YAML then has the same changes as its fixes. */
+/** Marks a recommended raise as optional if the fixes change only other settings of the same resource. */
 final class OptionalRaises {
     private OptionalRaises() {}
 

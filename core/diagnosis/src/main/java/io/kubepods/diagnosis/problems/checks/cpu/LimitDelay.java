@@ -110,7 +110,7 @@ final class LimitDelay {
         return isWarning() ? recurring.seconds() : Objects.requireNonNullElse(delay.seconds(), 0.0);
     }
 
-    /** Returns the severity by the delay. If no delay is known, the throttle ratio decides. */
+    /** Returns the severity by the delay. The throttle ratio decides without a delay, and before most terminations. */
     double severity() {
         double byRatio = Math.min(Problem.WORST_WARNING, 70 * Throttled.throttleRatio(throttling));
         if (isWarning()) {
