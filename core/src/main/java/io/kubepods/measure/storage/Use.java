@@ -28,7 +28,7 @@ public record Use(long amount, double perSecond, long seconds) {
         return new Use(amount, 0, 0);
     }
 
-    /** Returns when the amount reaches this limit; null if the amount does not grow, or the limit is too far away. */
+    /** Returns when the amount reaches this limit; null without growth, or if the growth is too young or slow. */
     public @Nullable Outlook outlook(long limit) {
         double secondsLeft = Math.max(0, limit - amount) / perSecond;
         Urgency urgency = perSecond > 0 && limit > 0 ? Urgency.of(seconds, secondsLeft, (double) amount / limit) : null;

@@ -57,7 +57,7 @@ public final class OomLogReader {
     private static final Pattern NO_PROCESS =
             Pattern.compile("(Memory cgroup out|Out) of memory and no killable processes");
 
-    /** Text that all lines about a kill contain, except parts of {@link #GROUP}. It is a cheap first filter. */
+    /** A cheap first filter. Memory lines, fragments and the start of a split {@link #GROUP} may lack this text. */
     private static final String KILL_TEXT = "ill";
 
     private static final String GROUP_START = "Tasks in /";
