@@ -226,7 +226,7 @@ public final class Recovery {
         return specMillis <= 0 ? 1 : Long.compare(specMillis, Math.round(Resource.CORE * ownLimit.limitCores()));
     }
 
-    /** Compares a spec's memory limit (not positive for none) with another. Less than a page of difference gives 0. */
+    /** Compares a spec's memory limit (not positive for none) with another. A difference below 64 KiB gives 0. */
     static int compareMemory(long specBytes, long otherBytes) {
         return specBytes <= 0 ? 1 : Long.signum((specBytes - otherBytes) / OomIncident.LARGEST_PAGE);
     }

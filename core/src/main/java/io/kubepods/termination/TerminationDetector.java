@@ -17,8 +17,9 @@ import java.util.function.Predicate;
  * Finds new terminations in the pods' status, and records each once. A <i>scan</i> reads the changed pods, and makes a
  * {@link Notice} for each termination. The {@link Examiner} then gets that notice in each tick, until it is done.
  *
- * <p>A termination is recorded after 5 to 15 seconds. An exit with code 137 or 143 and no better explanation is {@code killed}, and a container that
- * could not start counts as {@code error}. The agent cannot prove that a probe has failed, because it has no permission to read Events.
+ * <p>An exit is usually recorded after 5 to 15 seconds, but a proven OOM kill at once. An exit with code 137 or 143 and
+ * no better explanation is {@code killed}, and a container that could not start counts as {@code error}. The agent
+ * cannot prove that a probe has failed, because it has no permission to read Events.
  */
 final class TerminationDetector {
     private static final long EXPIRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a limited number of terminations until three days after their pods are gone. An OOM kill that would be dropped
- * only loses its timelines (its graphs) while it is among the last 100 kills. It is then an <i>older kill</i>, and all
- * other records are <i>detailed</i>. A <i>gap</i> says whose records were dropped, and up to which time.
+ * only loses its timelines (its graphs) and measurements, while it fits into the room for 100 kills. It is then an
+ * <i>older kill</i>. Other records are <i>detailed</i>. A <i>gap</i> says whose records were dropped, and until when.
  */
 public final class TerminationLog {
     public static final int MAX_RECORDS = 128; // detailed records, without slow deletions
@@ -116,7 +116,7 @@ public final class TerminationLog {
         return !olderKills.contains(termination.id());
     }
 
-    /** True if this agent has made the record, and not an earlier one. */
+    /** True if this agent, and not an earlier one, has made the record. Always false for an older kill. */
     boolean isNew(Termination termination) {
         return isDetailed(termination) && Objects.requireNonNull(termination.id()) > lastRestoredId;
     }
@@ -302,7 +302,7 @@ public final class TerminationLog {
         trimOlderKills();
     }
 
-    /** Removes the older kills that are not among the last 100 kills, and notes their gaps. */
+    /** Removes the older kills that get no place in a {@link FairShare} of 100 kills, and notes their gaps. */
     private void trimOlderKills() {
         List<Kept<Termination>> kills = new ArrayList<>(records);
         kills.removeIf(each -> !each.value.isCountedKill());
@@ -314,7 +314,7 @@ public final class TerminationLog {
         }
     }
 
-    /** Removes a record. A counted OOM kill only loses its timelines. */
+    /** Removes a record. A counted OOM kill only loses its timelines and measurements. */
     private void retire(Kept<Termination> record) {
         if (record.value.isCountedKill()) {
             record.value = record.value.withoutTimelines();

@@ -115,7 +115,7 @@ public final class TrendFinder implements FloorHistory.Visitor {
         return floorAt((PARTS - 2 * third) * partSeconds) - floorAt((PARTS + 2 - 2 * third) * partSeconds);
     }
 
-    /** Returns the sum of all future rises, if each shrinks by the same factor; -1 if the growth does not slow down. */
+    /** Returns the sum of all future rises, if each shrinks by the same factor; -1 if that factor is above 0.9. */
     private long remainingBytes(int start) {
         double factor = Math.max(rise(start, 2) / rise(start, 1), rise(start, 3) / rise(start, 2));
         return factor > 0.9 ? -1 : (long) (rise(start, 3) * factor / (1 - factor));

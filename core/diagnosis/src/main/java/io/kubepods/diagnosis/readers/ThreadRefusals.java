@@ -237,7 +237,7 @@ final class ThreadRefusals {
         pod.attributedBelow = Math.max(pod.attributedBelow, pod.refusalsBelow);
     }
 
-    /** Records a refusal at the nearest limit that was reached, from this cgroup upwards. Returns false if none was. */
+    /** Records a refusal, with the nearest reached limit from this cgroup upwards. Returns false if none is known. */
     private boolean blameLimit(Counter counter, Cgroup lowest) {
         for (Cgroup each = lowest; each != null; each = each.parent()) {
             long max = readLong(maxFile, each);

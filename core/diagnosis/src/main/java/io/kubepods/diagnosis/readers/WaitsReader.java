@@ -21,8 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the {@link Waits} of all containers every ten seconds. A pressure file is read only if the container has run and its slice has
- * waited. memory.stat is read only if the container has waited for memory or has reached a limit.
+ * Updates the {@link Waits} of all containers every ten seconds. A pressure file is read if the container has run and
+ * its slice has waited, and at least every five minutes. memory.stat is read only if the container has waited for
+ * memory or has reached a limit.
  */
 final class WaitsReader {
     /** Slightly less than ten seconds, because ticks are never exactly on time. */

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the problems of all pods between scrapes, and their harms: what may open an alert. The pods take turns, so that
- * each is diagnosed once a minute. A pod with a new status or a new termination does not wait for its turn.
+ * each is diagnosed at least once a minute. A pod with a new status or a new termination does not wait for its turn.
  */
 public final class ProblemTracker {
     public static final int MAX_PROBLEMS = 1_000;
