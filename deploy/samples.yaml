@@ -17,7 +17,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: main
-          image: busybox:1.37
+          image: busybox:1.38
           command: [sh, -c, 'while sleep 15; do timeout 1 yes >/dev/null; done']
           resources:
             limits: {cpu: 50m, memory: 32Mi}
@@ -36,7 +36,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: main
-          image: busybox:1.37
+          image: busybox:1.38
           command: [sh, -c, 'mkdir /data/once && sleep 30 && exec dd if=/dev/zero of=/dev/null bs=64M count=1; while sleep 3600; do :; done']
           resources:
             limits: {memory: 32Mi}

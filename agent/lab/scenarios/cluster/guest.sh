@@ -123,7 +123,7 @@ note_image kustomize
 state_files() { find /var/lib -maxdepth 2 -path '/var/lib/kubepods-exporter*'; }
 kubectl -n kubepods-exporter delete daemonset kubepods-exporter >/dev/null
 await has_no_agent
-ctr -n k8s.io images tag docker.io/lab/box:1 docker.io/library/busybox:1.37 >/dev/null
+ctr -n k8s.io images tag docker.io/lab/box:1 docker.io/library/busybox:1.38 >/dev/null
 state_files >"$out/state-before"
 bash -e "$share/remove-state.sh"
 state_files >"$out/state-after"

@@ -10,7 +10,8 @@ share=$1 out=$1/out
 cd "$share/../../../.." # the repository
 . agent/lab/scenarios/cluster/api.sh
 . agent/lab/scenarios/cluster/monitoring.sh
-export REGISTRY='' COMMIT=0.1.0-SNAPSHOT
+COMMIT=$(sed -n 's/^appVersion: //p' deploy/chart/Chart.yaml)
+export REGISTRY='' COMMIT
 
 container() { # NAME SCRIPT
   echo "{name: $1, image: 'lab/box:1', command: [sh, -c, '$2'], resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: tmp, mountPath: /tmp}]}"

@@ -9,7 +9,8 @@ share=$1 out=$1/out
 cd "$share/../../../.." # the repository
 . agent/lab/scenarios/cluster/api.sh
 . agent/lab/scenarios/cluster/monitoring.sh
-export REGISTRY='' COMMIT=0.1.0-SNAPSHOT
+COMMIT=$(sed -n 's/^appVersion: //p' deploy/chart/Chart.yaml)
+export REGISTRY='' COMMIT
 
 # It has a static page, and a page for which it starts a shell.
 run_server() { # NAME PORT CPU

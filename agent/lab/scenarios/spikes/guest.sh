@@ -9,7 +9,8 @@ share=$1 out=$1/out
 cd "$share/../../../.." # the repository
 . agent/lab/scenarios/cluster/api.sh
 . agent/lab/scenarios/cluster/monitoring.sh
-export REGISTRY='' COMMIT=0.1.0-SNAPSHOT
+COMMIT=$(sed -n 's/^appVersion: //p' deploy/chart/Chart.yaml)
+export REGISTRY='' COMMIT
 
 # The pod runs its script for each line in the pipe /tmp/go. Polling would keep the guest busy.
 run_on_demand() { # POD LIMIT SCRIPT [SCRIPT_BEFORE_EACH_WAIT]

@@ -35,7 +35,7 @@ serves() { curl -sf localhost:10991/metrics >"$out/metrics" && grep -Eq "$1" "$o
 is_port_free() { ! ss -Hltn 'sport = 10991' | grep -q .; }
 
 restrict_admission
-ctr -n k8s.io images tag docker.io/lab/box:1 docker.io/library/busybox:1.37 >/dev/null
+ctr -n k8s.io images tag docker.io/lab/box:1 docker.io/library/busybox:1.38 >/dev/null
 await create '' '{apiVersion: v1, kind: Namespace, metadata: {name: own, labels: {pod-security.kubernetes.io/enforce: privileged}}}' >/dev/null
 await api own/serviceaccounts/default >/dev/null
 objects >"$out/before"

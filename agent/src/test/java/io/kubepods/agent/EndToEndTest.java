@@ -38,6 +38,9 @@ class EndToEndTest {
     private static final Pattern TIMES =
             Pattern.compile("(container_last_seen\\{.*}|container_start_time_seconds\\{container=\"\",.*}) .*");
 
+    private static final Pattern HELD_COUNTER =
+            Pattern.compile("(# \\w+ )?kubepods_(ooms|container_oom_kills|container_terminations|pod_evictions)_total");
+
     static List<Path> nodes() throws IOException {
         return Fixtures.nodes();
     }
@@ -59,13 +62,32 @@ class EndToEndTest {
 
     @ParameterizedTest
     @MethodSource("nodes")
-    void snapshotPrintsTheSameSeries(Path node) throws Exception {
+    void snapshotPrintsTheSameSeriesWithoutTheCountersThatCannotRise(Path node) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Snapshot.print(new Main(), config(node), out);
         List<String> golden = Files.readAllLines(Fixtures.golden(node, "metrics.prom")).stream()
                 .filter(line -> !line.contains("kubepods_agent_"))
+                .filter(line -> !HELD_COUNTER.matcher(line).lookingAt())
                 .toList();
         assertEquals(golden, out.toString(UTF_8).lines().toList());
+    }
+
+    /** The node's files were captured after OOM kills in two pods. */
+    @Test
+    void snapshotHasTheKernelsCountOfKillsAndNoFalseZero() throws Exception {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Snapshot.print(new Main(), config(Fixtures.node("kind-captured")), out);
+        List<String> kills = out.toString(UTF_8)
+                .lines()
+                .filter(line -> line.contains("pod=\"eater\""))
+                .filter(line -> line.matches(
+                        "kubepods_(\\w*oom(s|_kills)_total|pod_memory_events_total\\{event=\"oom_kill\").*"))
+                .filter(line -> !line.startsWith("kubepods_pod_unattributed"))
+                .toList();
+        assertEquals(
+                List.of(
+                        "kubepods_pod_memory_events_total{event=\"oom_kill\",namespace=\"two\",pod=\"eater\",workload=\"eater\",workload_kind=\"Pod\"} 3.0"),
+                kills);
     }
 
     /** The nodes whose /metrics/cadvisor is compared too. */

@@ -32,6 +32,9 @@ class FixtureDriftTest {
                     "metro/board-84b6f-t9v5c/board cpu.weight 23, expected 6 or 24",
                     "metro/board-84b6f-t9v5c/board memory.max 402653184, expected max",
                     "vault/keys-0/keys memory.max 301989888, expected 335544320"),
+            // Captured with the weight for 200m, while its pods request 150m. The kubelet updates it once a minute.
+            "kind-captured",
+            List.of("burstable cpu.weight 8, expected 6"),
             // States after a resize, from public bug reports.
             "worked-examples",
             List.of("shop/resized memory.max 183500800, expected 1610612736"));

@@ -64,10 +64,14 @@ record Page(Path file, String text) {
 
     /** Each piece of inline code, and each command of a shell block. */
     Stream<String> code() {
-        Stream<String> commands = find("(?ms)^ *```sh\n(.*?)^ *```", text)
-                .flatMap(block -> block.replace("\\\n", " ").lines())
-                .flatMap(line -> Stream.of(line.replaceFirst("(^| )# .*", "").split("&&| \\| |\\$\\(", -1)));
+        Stream<String> commands = shellLines().flatMap(line -> Stream.of(line.split("&&| \\| |\\$\\(", -1)));
         return Stream.concat(find("`([^`]+)`", prose()), commands).map(String::strip);
+    }
+
+    /** Each line of the shell blocks, joined with its continuation lines. */
+    Stream<String> shellLines() {
+        return find("(?ms)^ *```sh\n(.*?)^ *```", text)
+                .flatMap(block -> block.replace("\\\n", " ").lines());
     }
 
     private String prose() {

@@ -39,7 +39,7 @@ class ManualTest {
     private static final String FLAG = "(?<![\\w-])(--?[a-zA-Z][\\w.-]*)";
     /** Flags of other programs that the manual names without their command. */
     private static final Pattern FOREIGN_FLAG = Pattern.compile(
-            "--(set|set-file|set-string|values|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64|build-arg)");
+            "--(set|set-file|set-string|values|no-hooks|force-conflicts|reuse-values|reset-then-reuse-values|create-namespace|max-old-space-size.*|maxmemory|storage\\..*|archive|arm64|build-arg|build-context)");
 
     private static final Map<String, Set<String>> HELP = new ConcurrentHashMap<>();
     private static final JsonNode VALUES = YAMLMapper.shared().readTree(text("deploy/chart/values.yaml"));
@@ -60,12 +60,21 @@ class ManualTest {
                         .collect(joining("\n")));
     }
 
+    /** An interactive zsh, as on a Mac, passes a comment to the command as arguments. */
+    @Test
+    void noCommandHasAComment() {
+        Stream<String> lines = FILES.stream()
+                .filter(file -> file.toString().endsWith(".md"))
+                .flatMap(file -> Page.of(file).shellLines());
+        assertEquals(List.of(), lines.filter(line -> line.matches("(.*\\s)?#.*")).toList());
+    }
+
     @Test
     void findsEachKindOfFault() {
         Page page = new Page(ROOT.resolve("README.md"), """
                 [a](docs/numbers.md#oom-kills) [b](docs/numbers.md#oom) [c](GONE.md) `--demo` `--demon` `kubepods_container_gone`
                 ```sh
-                kubectl kubepods top -A --twice && kubectl kubepods bottom # --comment
+                kubectl kubepods top -A --twice && kubectl kubepods bottom
                 java -jar kubepods-exporter.jar --demo --fast
                 helm upgrade --set metrics.profile=lean,web.gone=true
                 ./mvnw -Pquick -Pgone -Dit.test=GoneTest
