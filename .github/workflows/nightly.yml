@@ -12,3 +12,7 @@ jobs:
   full:
     uses: ./.github/workflows/ci.yml
     with: {script: .ci/full}
+
+  numbers:
+    uses: ./.github/workflows/ci.yml
+    with: {script: .ci/numbers}

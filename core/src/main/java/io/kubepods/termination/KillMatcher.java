@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.oom.OomHistory;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomHistory;
+import io.kubepods.oom.incident.OomIncident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

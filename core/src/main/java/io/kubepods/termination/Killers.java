@@ -4,7 +4,7 @@ import io.kubepods.measure.host.OomHandlers;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
-import io.kubepods.oom.OomHistory;
+import io.kubepods.oom.incident.OomHistory;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

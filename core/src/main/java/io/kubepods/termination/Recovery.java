@@ -11,7 +11,7 @@ import io.kubepods.model.kubelet.PodResources;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resize;
 import io.kubepods.model.kubelet.Resource;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

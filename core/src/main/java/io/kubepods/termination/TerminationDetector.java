@@ -4,7 +4,7 @@ import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Lifecycle;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
-import io.kubepods.oom.OomHistory;
+import io.kubepods.oom.incident.OomHistory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.kubepods.model.FairShare;
 import io.kubepods.model.Gap;
 import io.kubepods.model.Gaps;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

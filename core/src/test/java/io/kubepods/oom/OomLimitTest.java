@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.kubelet.PodText;
 import io.kubepods.model.kubelet.QuantityText;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.sampler.NodeScenario;
 import java.util.ArrayList;
 import java.util.List;

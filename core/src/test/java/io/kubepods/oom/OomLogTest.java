@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.SimulatedNode;
+import io.kubepods.oom.incident.OomCause;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.sampler.NodeScenario;
 import io.kubepods.sampler.SavedState;

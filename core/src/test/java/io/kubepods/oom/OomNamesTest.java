@@ -7,6 +7,7 @@ import static io.kubepods.PlainNode.uid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.sampler.NodeScenario;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.kubepods.agent.metrics;
 
-import io.kubepods.oom.OomIncident;
-import io.kubepods.oom.ScrapedOoms;
+import io.kubepods.oom.incident.OomIncident;
+import io.kubepods.oom.series.ScrapedOoms;
 import io.kubepods.oom.log.OomKill;
 import io.prometheus.metrics.model.snapshots.Exemplar;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import io.kubepods.oom.series.SeriesKey;
 
 /**
  * Exemplars for OpenMetrics and protobuf: the latest OOM of each counter whose victim the kernel log names.
@@ -51,7 +52,7 @@ final class OomExemplars {
 
     /** Returns the exemplar of this series; null if it has none. */
     @Nullable
-    Exemplar of(ScrapedOoms.Key series) {
+    Exemplar of(SeriesKey series) {
         return newest.get(new Key(series.namespace(), series.pod(), series.container(), series.cause()));
     }
 }

@@ -28,7 +28,7 @@ import io.kubepods.linux.kernel.KernelFiles;
 import io.kubepods.linux.kernel.PosixFiles;
 import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
-import io.kubepods.oom.OomState;
+import io.kubepods.oom.state.OomState;
 import io.kubepods.sampler.NodeSampler;
 import io.kubepods.sampler.SavedState;
 import io.kubepods.termination.Termination;

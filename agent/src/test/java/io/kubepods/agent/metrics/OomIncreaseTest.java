@@ -22,13 +22,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** {@code increase() > 0} is true for each kill, and never without one, for every counter with "oom" in its name. */
 @ParameterizedClass
 @ValueSource(strings = {"lean", "essential"})
 class OomIncreaseTest {
-    /** The state file and the last scrape of commit 9dfb5ce8, after {@link #killTwiceBeforeTheUpgrade}. */
-    private static final Path BEFORE_UPGRADE = Path.of("src/test/resources/state/format-3");
+    /** Has folders with the state file and the last scrape of earlier agents, after {@link #killTwiceBeforeTheUpgrade}. */
+    private static final Path FROZEN = Path.of("src/test/resources/state");
+
+    private static final String OF_CADVISOR = "container_oom_events_total";
 
     /** Longer than a hold, and shorter than the usual range of a query. */
     private static final int SECONDS_TO_SHOW = 150;
@@ -42,6 +46,7 @@ class OomIncreaseTest {
 
     OomIncreaseTest(String profile, @TempDir Path directory) throws IOException {
         node = new AlertNode(directory, profile, 30);
+        node.scrapeFromCadvisor(OF_CADVISOR);
         writeVmstat();
         old = node.run("shop", "old-0").withEventFiles();
         node.pass(SECONDS_TO_SHOW);
@@ -113,15 +118,20 @@ class OomIncreaseTest {
         expectOneKillOf(old);
     }
 
-    @Test
-    void theUpgradeFromFormat3() throws IOException {
+    /** The files are from the commits 9dfb5ce8 and fff4eba4. */
+    @ParameterizedTest
+    @ValueSource(strings = {"format-3/with-kills", "format-4/with-cadvisor-series"})
+    void anUpgrade(String frozen) throws IOException {
         TestPod build = killTwiceBeforeTheUpgrade();
-        useFrozenState();
-        List<Sample> oldScrape = Exposition.parse(Files.readString(BEFORE_UPGRADE.resolve("with-kills.prom")));
+        useFrozenState(FROZEN.resolve(frozen + ".json"));
+        List<Sample> oldScrape = Exposition.parse(Files.readString(FROZEN.resolve(frozen + ".prom")));
         node.scrapes.add(oldScrape);
         node.startAgent();
         expectNoKill();
-        assertEquals(oomCounters(oldScrape), lastOomCounters());
+        assertEquals(withoutCadvisor(oomCounters(oldScrape)), withoutCadvisor(lastOomCounters()));
+        // These series have new labels, but the same values.
+        assertEquals(Map.of("build/main", 2.0, "old-0/main", 2.0), cadvisorValues(node.scrapes.getLast()));
+        cadvisorValues(oldScrape).forEach((name, value) -> assertEquals(value, cadvisorValues(node.scrapes.getLast()).get(name)));
 
         killAtLimit(old);
         old.restart(137, "OOMKilled");
@@ -153,9 +163,9 @@ class OomIncreaseTest {
     }
 
     /** Replaces the state file by the frozen one. That file gets this node's cgroup ids, because these are inodes, and differ in each run. */
-    private void useFrozenState() {
+    private void useFrozenState(Path file) {
         JsonNode own = JsonMapper.shared().readTree(node.stateFile).path("ooms");
-        JsonNode frozen = JsonMapper.shared().readTree(BEFORE_UPGRADE.resolve("with-kills.json"));
+        JsonNode frozen = JsonMapper.shared().readTree(file);
         for (String list : List.of("accounts", "quiet")) {
             JsonNode cgroups = frozen.path("ooms").path(list);
             assertEquals(cgroups.findValues("containerId"), own.path(list).findValues("containerId"));
@@ -189,6 +199,8 @@ class OomIncreaseTest {
                 new TreeMap<>(Map.of(
                         "kubepods_ooms_total " + container,
                         1,
+                        OF_CADVISOR + " " + container,
+                        1,
                         "kubepods_container_oom_kills_total " + container,
                         PROCESSES_PER_KILL,
                         "kubepods_slice_oom_kills_total kubepods",
@@ -200,6 +212,7 @@ class OomIncreaseTest {
                 increasesInNext(SECONDS_TO_SHOW));
         assertEquals(
                 List.of(
+                        OF_CADVISOR,
                         "kubepods_container_oom_kills_total",
                         "kubepods_node_oom_kills_total",
                         "kubepods_ooms_total",
@@ -257,5 +270,17 @@ class OomIncreaseTest {
                 .filter(OomIncreaseTest::isOomCounter)
                 .forEach(each -> values.put(new Sample(each.name(), each.labels(), 0), each.value()));
         return values;
+    }
+
+    private static Map<Sample, Double> withoutCadvisor(Map<Sample, Double> counters) {
+        counters.keySet().removeIf(series -> series.name().equals(OF_CADVISOR));
+        return counters;
+    }
+
+    /** Returns the values above 0, by pod and container. */
+    private static Map<String, Double> cadvisorValues(List<Sample> scrape) {
+        return Exposition.of(scrape, OF_CADVISOR).stream()
+                .filter(each -> each.value() > 0)
+                .collect(Collectors.toMap(OomIncreaseTest::subject, Sample::value));
     }
 }

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.function.Function;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
+import io.kubepods.agent.metrics.CadvisorMetrics;
 
 /** The real agent on a simulated node, and a Prometheus that only keeps the scrapes. Times are seconds since the start. */
 public final class AlertNode implements AutoCloseable {
@@ -47,6 +48,7 @@ public final class AlertNode implements AutoCloseable {
     private final MetricSettings settings;
     final List<TestPod> running = new ArrayList<>();
     private final Set<Integer> failedScrapes = new HashSet<>();
+    private final List<String> fromCadvisor = new ArrayList<>();
     private Function<PodSource, NodeSampler> samplers;
     private ApiPods pods;
     private NodeMetrics metrics;
@@ -245,7 +247,21 @@ public final class AlertNode implements AutoCloseable {
         if (!isScraped()) {
             failedScrapes.add(scrapes.size());
         }
-        scrapes.add(isScraped() ? scrapeNow() : List.of());
+        List<Sample> samples = new ArrayList<>();
+        if (isScraped()) {
+            samples.addAll(scrapeNow());
+        }
+        if (isScraped() && !fromCadvisor.isEmpty()) {
+            MetricSettings only = new MetricSettings(Map.of(), Profile.of(settings.profile().name(), fromCadvisor), Set.of());
+            List<Sample> all = ServedCounters.read(new CadvisorMetrics(agent.sampler(), node.clock, only), Format.TEXT);
+            all.stream().filter(each -> fromCadvisor.contains(each.name())).forEach(samples::add);
+        }
+        scrapes.add(samples);
+    }
+
+    /** Adds this metric of /metrics/cadvisor to each later scrape. */
+    public void scrapeFromCadvisor(String metric) {
+        fromCadvisor.add(metric);
     }
 
     /** Runs the event at the start of each interval. */

@@ -81,7 +81,7 @@ public final class WorkloadAlerts {
 
     private List<Sample> within(int seconds) {
         return last.values().stream()
-                .filter(each -> now - each.second <= seconds)
+                .filter(each -> now - each.second < seconds)
                 .map(Seen::sample)
                 .toList();
     }

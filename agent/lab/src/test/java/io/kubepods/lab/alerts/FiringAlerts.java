@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores the scrapes of simulated nodes in a real Prometheus, which then runs the rules' queries for each scrape's time. */
+/** Stores the scrapes of simulated nodes in a real Prometheus, which then runs the rules' queries a second after each scrape. */
 final class FiringAlerts implements AutoCloseable {
     private static final long START = 1_700_000_010;
     private static final int STEP = AlertCluster.SCRAPE_SECONDS;
@@ -80,8 +80,9 @@ final class FiringAlerts implements AutoCloseable {
     }
 
     private JsonNode query(String expression) throws IOException, InterruptedException {
+        long first = START + 1; // Prometheus 2 and 3 differ about a sample that is exactly at a range's start
         String answer = prometheus.get("/api/v1/query_range?start=%d&end=%d&step=%d&query=%s"
-                .formatted(START, START + (long) scrapes * STEP, STEP, URLEncoder.encode(expression, UTF_8)));
+                .formatted(first, first + (long) scrapes * STEP, STEP, URLEncoder.encode(expression, UTF_8)));
         return JsonMapper.shared().readTree(answer).requiredAt("/data/result");
     }
 

@@ -166,17 +166,17 @@ class PrometheusStoresLiveTest {
         ruler.check(directory);
     }
 
-    /** The gauge is 0 in four minutes of five, but a third of all periods are throttled. */
+    /** The gauge is 0 in three minutes of four, but over a third of all periods are throttled. */
     @Test
     void thePlainRatioSeesAQuietServerThatIsThrottledWhileItWorks() throws Exception {
         play(Store.PROMETHEUS, Rules.PLAIN, "essential", (node, pod) -> {
-            for (int round = 0; round < 6; round++) {
+            for (int round = 0; round < 7; round++) {
                 pod.throttle(150);
-                node.repeat(5 * MINUTE, 1, () -> pod.main.addWork(1, 1));
+                node.repeat(4 * MINUTE, 1, () -> pod.main.addWork(1, 1));
             }
         });
 
-        expectOnce("ThrottleRatioHigh", 15, 31);
+        expectOnce("ThrottleRatioHigh", 15, 30);
         expectOnly("ThrottleRatioHigh");
     }
 

@@ -25,20 +25,23 @@ class PrometheusFormatsLiveTest {
 
     @Test
     void prometheus3TakesEachFormat() throws Exception {
-        if (RunningPrometheus.majorVersion() < 3) {
+        if (!RunningPrometheus.isAtLeast(3, 0)) {
             prometheus2TakesProtobuf();
             return;
         }
         try (RunningJar demo = RunningJar.start("--demo")) {
+            // Before 3.8, native histograms need a flag instead of a setting.
+            boolean hasSetting = RunningPrometheus.isAtLeast(3, 8);
+            String[] flags = hasSetting ? new String[0] : new String[] {"--enable-feature=native-histograms"};
             String config = RunningPrometheus.EACH_SECOND
                     + JOB.formatted("text", "PrometheusText0.0.4", "", demo.port())
                     + JOB.formatted("openmetrics", "OpenMetricsText1.0.0", "", demo.port())
                     + JOB.formatted(
                             "protobuf",
                             "PrometheusProto",
-                            "scrape_native_histograms: true\n  always_scrape_classic_histograms: true\n  ",
+                            (hasSetting ? "scrape_native_histograms: true\n  " : "") + "always_scrape_classic_histograms: true\n  ",
                             demo.port());
-            try (RunningPrometheus prometheus = new RunningPrometheus(directory, config)) {
+            try (RunningPrometheus prometheus = new RunningPrometheus(directory, config, flags)) {
                 prometheus.awaitScrapes(20);
                 prometheus.assertNoScrapeFailed("");
                 // Only native histograms have a name without a suffix.

@@ -113,7 +113,9 @@ class PrometheusProfilesLiveTest {
 
     @Test
     void firstOomAlertsOnceDespiteARestartAndAGap() throws Exception {
-        assertOomAlert("once", TroubledNodes.FIRST_OOM, TroubledNodes.FIRST_OOM + OOM_ALERT_SECONDS);
+        // The rule runs at the times of the scrapes, and Prometheus 3 leaves out a sample at the range's start.
+        int seconds = OOM_ALERT_SECONDS - (RunningPrometheus.isAtLeast(3, 0) ? SCRAPE_SECONDS : 0);
+        assertOomAlert("once", TroubledNodes.FIRST_OOM, TroubledNodes.FIRST_OOM + seconds);
         assertOomAlert("unseen", TroubledNodes.GAP_END, SECONDS + 1);
     }
 

@@ -69,14 +69,15 @@ public final class RunningPrometheus implements AutoCloseable {
         throw new IOException("It ended: " + Files.readString(log));
     }
 
-    /** The major version: 2 or 3. */
-    static int majorVersion() throws IOException {
+    /** True if Prometheus has this version or a later one. A build from source has no version, and counts as the latest. */
+    static boolean isAtLeast(int major, int minor) throws IOException {
         Process asked = new ProcessBuilder(PROGRAM, "--version")
                 .redirectErrorStream(true)
                 .start();
         String said = new String(asked.getInputStream().readAllBytes(), UTF_8);
-        Matcher matcher = Pattern.compile("version (\\d+)\\.").matcher(said);
-        return matcher.find() ? Integer.parseInt(matcher.group(1)) : 3; // unknown if it was built from source
+        Matcher version = Pattern.compile("version (\\d+)\\.(\\d+)").matcher(said);
+        return !version.find()
+                || 1_000 * Integer.parseInt(version.group(1)) + Integer.parseInt(version.group(2)) >= 1_000 * major + minor;
     }
 
     /** The first value of an instant query; "" if the result is empty. */

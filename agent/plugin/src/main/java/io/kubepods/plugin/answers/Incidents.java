@@ -7,7 +7,7 @@ import io.kubepods.diagnosis.report.IncidentReport;
 import io.kubepods.diagnosis.report.PodName;
 import io.kubepods.diagnosis.report.TerminationReport;
 import io.kubepods.model.Code;
-import io.kubepods.oom.OomCause;
+import io.kubepods.oom.incident.OomCause;
 import io.kubepods.plugin.check.JudgedTermination;
 import io.kubepods.plugin.fetch.Coverage;
 import io.kubepods.plugin.fetch.Snapshot;

@@ -7,7 +7,7 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.checks.termination.OomKilled;
 import io.kubepods.diagnosis.report.PodReport;
 import io.kubepods.model.kubelet.QuantityText;
-import io.kubepods.oom.OomCause;
+import io.kubepods.oom.incident.OomCause;
 import io.kubepods.plugin.objects.ApiPod;
 import io.kubepods.plugin.objects.Controller;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.kubepods.diagnosis.problems.Alert;
 import io.kubepods.diagnosis.problems.ProblemHistory;
 import io.kubepods.diagnosis.problems.Trigger;
 import io.kubepods.measure.node.NodeState;
-import io.kubepods.oom.OomCause;
+import io.kubepods.oom.incident.OomCause;
 import io.kubepods.termination.Shortage;
 import io.kubepods.termination.Termination;
 import java.util.ArrayList;

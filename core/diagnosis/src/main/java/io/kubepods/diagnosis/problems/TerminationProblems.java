@@ -6,7 +6,7 @@ import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Known;
 import io.kubepods.model.kubelet.ContainerExit;
 import io.kubepods.model.kubelet.Pod;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.termination.Recovery;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;

@@ -6,7 +6,7 @@ import io.kubepods.measure.LimitUse;
 import io.kubepods.measure.audit.EnforcedFile;
 import io.kubepods.measure.audit.Finding;
 import io.kubepods.model.Code;
-import io.kubepods.oom.OomCause;
+import io.kubepods.oom.incident.OomCause;
 import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param trouble the severity of its worst problem; 0 if it has none
  * @param reasons the titles of its problems
  * @param problems its own and its pod's, the worst first
- * @param ooms OOM events since the agent first saw the container's name
+ * @param ooms the container's OOMs in kubepods_ooms_total, of all causes; null if that number is not known
  * @param drift the kernel's files that differ from the spec; {@code podDrift} has those of the pod
  * @param oomRank its place in the order of OOM kills, 1 for the first; {@code evictionRank} is the pod's for evictions
  */

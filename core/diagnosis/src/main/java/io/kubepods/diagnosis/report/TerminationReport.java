@@ -4,7 +4,7 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.Code;
 import io.kubepods.model.Gap;
 import io.kubepods.model.kubelet.Lifecycle;
-import io.kubepods.oom.OomCause;
+import io.kubepods.oom.incident.OomCause;
 import io.kubepods.termination.Shortage;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;

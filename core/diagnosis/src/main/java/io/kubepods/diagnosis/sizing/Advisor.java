@@ -20,7 +20,7 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSource;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.Resource;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.termination.TerminationLog;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.kubepods.measure.node.ContainerState;
 import io.kubepods.measure.node.NodeMemory;
 import io.kubepods.measure.node.NodeModel;
 import io.kubepods.model.runtime.MemoryBound;
-import io.kubepods.oom.OomCause;
+import io.kubepods.oom.incident.OomCause;
 import io.kubepods.termination.TerminationCause;
 import io.kubepods.termination.TerminationLog;
 import java.util.Comparator;

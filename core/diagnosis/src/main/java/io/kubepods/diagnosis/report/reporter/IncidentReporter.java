@@ -10,7 +10,7 @@ import io.kubepods.diagnosis.report.TerminationReport;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.measure.Known;
 import io.kubepods.model.Code;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomMemory;
 import io.kubepods.termination.Termination;

@@ -25,7 +25,7 @@ import io.kubepods.model.kubelet.Pod;
 import io.kubepods.model.kubelet.PodSpec;
 import io.kubepods.model.kubelet.QosClass;
 import io.kubepods.model.kubelet.QosReason;
-import io.kubepods.oom.UnattributedMemory;
+import io.kubepods.oom.counters.UnattributedMemory;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.Terminations;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Raise;
 import io.kubepods.model.kubelet.PodMemoryLimit;
-import io.kubepods.oom.UnattributedMemory;
+import io.kubepods.oom.counters.UnattributedMemory;
 
 /** Reports files of earlier containers in memory volumes, which take much of the pod's memory limit. */
 public final class LeftoverFiles implements Check {

@@ -6,7 +6,7 @@ import static io.kubepods.diagnosis.problems.HumanUnits.duration;
 import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.model.kubelet.ContainerExit;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;

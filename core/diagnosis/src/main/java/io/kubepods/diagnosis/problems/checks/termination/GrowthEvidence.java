@@ -9,7 +9,7 @@ import io.kubepods.measure.growth.Trend;
 import io.kubepods.measure.history.Growth;
 import io.kubepods.measure.history.Series;
 import io.kubepods.model.runtime.ThreadUse;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;
 import java.time.Duration;

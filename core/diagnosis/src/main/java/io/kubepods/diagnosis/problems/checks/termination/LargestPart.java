@@ -1,7 +1,7 @@
 package io.kubepods.diagnosis.problems.checks.termination;
 
 import io.kubepods.linux.procfs.InitProcess;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.oom.log.OomKill;
 import io.kubepods.oom.log.OomMemory;
 import io.kubepods.termination.Termination;

@@ -9,7 +9,7 @@ import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
 import io.kubepods.linux.cgroup.Value;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import java.util.Objects;

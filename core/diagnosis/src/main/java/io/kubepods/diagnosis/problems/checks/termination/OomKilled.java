@@ -16,7 +16,7 @@ import io.kubepods.diagnosis.problems.checks.runtime.RuntimeEvidence;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.model.kubelet.PodMemoryLimit;
 import io.kubepods.model.kubelet.Resource;
-import io.kubepods.oom.OomIncident;
+import io.kubepods.oom.incident.OomIncident;
 import io.kubepods.termination.TerminatedContainer;
 import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;

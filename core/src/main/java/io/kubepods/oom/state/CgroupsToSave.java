@@ -1,0 +1,37 @@
+package io.kubepods.oom.state;
+
+import io.kubepods.oom.attribution.Downtime;
+import io.kubepods.oom.counters.Account;
+import io.kubepods.oom.counters.CgroupOomCounters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The parts of {@link OomState} that describe the cgroups. That record's comment explains each. */
+public record CgroupsToSave(
+        List<Account> accounts, List<QuietAccount> quiet, List<Long> partlyRead, List<Long> lackingContainers) {
+    /** Returns the parts for these cgroups. Leaves out each sandbox that has no events. */
+    public static CgroupsToSave of(List<CgroupOomCounters> cgroups) {
+        List<Account> accounts = new ArrayList<>();
+        List<QuietAccount> quiet = new ArrayList<>();
+        for (CgroupOomCounters counters : cgroups) {
+            Account account = Account.of(counters);
+            QuietAccount withoutCounters = QuietAccount.of(account);
+            boolean hasEvents = !account.equals(withoutCounters.toAccount());
+            if (counters.pod == null || hasEvents) {
+                accounts.add(account);
+            } else if (!counters.owner.isSandbox()) {
+                quiet.add(withoutCounters);
+            }
+        }
+        return new CgroupsToSave(
+                accounts,
+                quiet,
+                idsOf(cgroups, each -> each.cgroup.hasLeftOutChildren()),
+                idsOf(cgroups, Downtime::lacksContainers));
+    }
+
+    private static List<Long> idsOf(List<CgroupOomCounters> cgroups, Predicate<CgroupOomCounters> which) {
+        return cgroups.stream().filter(which).map(each -> each.cgroup.id()).toList();
+    }
+}
