@@ -119,7 +119,7 @@ record CadvisorRow(
     long limit(CgroupFile file) {
         if (root != null && (file == CgroupFile.MEMORY_MAX || file == CgroupFile.MEMORY_SWAP_MAX)) {
             return file == CgroupFile.MEMORY_MAX
-                    ? root.memory().total()
+                    ? root.memory().seenByKubelet()
                     : root.memory().swap();
         }
         return container == null ? sample().single(file) : container.limit(file);

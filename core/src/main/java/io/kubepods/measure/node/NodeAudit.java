@@ -32,7 +32,7 @@ final class NodeAudit {
         NodeStatus status = node.status();
         NodeMemory memory = node.memory();
         NodeFacts facts = new NodeFacts(
-                status.config(), status.kubeletMinor(), memory.total(), memory.swap(), node.pageSize(), false);
+                status.config(), status.kubeletMinor(), memory.seenByKubelet(), memory.swap(), node.pageSize(), false);
         auditor.checkPods(model.pods(), facts, node.totals().limits().memoryBytes(), now);
 
         long pendingMillis = requestsWithoutCgroup(model, source);

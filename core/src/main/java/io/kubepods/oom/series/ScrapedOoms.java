@@ -71,7 +71,8 @@ public final class ScrapedOoms {
         List<DelayedCount> oldZeros = Objects.requireNonNullElse(byPod.remove(state.uid()), List.of());
         oldZeros.forEach(DelayedCount::removePod);
         Pod pod = state.fromApi();
-        if (pod != null && !state.isEmpty()) {
+        // In gVisor and Kata, the kernel counts no kills for single containers.
+        if (pod != null && !state.isEmpty() && !state.isSandboxed()) {
             List<DelayedCount> newZeros = pod.info()
                     .spec()
                     .allContainers()

@@ -39,6 +39,12 @@ final class Lookups {
         return line(aggregation.formatted(completed(selector, LABELS)), LABELS, words);
     }
 
+    /** Returns a line about the recent series of the alert's container, for a metric that has no label limit. */
+    static String ofContainer(String aggregation, String selector, String words) {
+        List<String> labels = LABELS.stream().filter(label -> !label.equals("limit")).toList();
+        return line(aggregation.formatted(recentSeries(selector, labels)), labels, words);
+    }
+
     /** Returns a line that names a pod, and its node if that label exists. The harm may be on only one node. */
     static String existingPod(String alerts) {
         return line(oneExistingPod(alerts), LABELS_OF_POD, "One of the pods is " + POD_AND_NODE);

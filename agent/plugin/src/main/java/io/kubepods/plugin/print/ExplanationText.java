@@ -167,12 +167,13 @@ public record ExplanationText(
                 .toList();
         Diagnosis diagnosis = new Diagnosis(pod.problems(), pod.notes(), notChecked);
         PodReport report = pod.report();
+        String noProblem = report != null && report.runsInSandbox() ? ProblemText.SANDBOX : ProblemText.NO_PROBLEM;
         terminal.problems(
                 new ProblemText(columns, now, report == null ? List.of() : report.history())
                         .of(
                                 isWide ? diagnosis : diagnosis.withoutStyle(),
                                 alerts(pod),
-                                isAfterProblem ? ELSEWHERE : ProblemText.NO_PROBLEM),
+                                isAfterProblem ? ELSEWHERE : noProblem),
                 diagnosis.first());
     }
 

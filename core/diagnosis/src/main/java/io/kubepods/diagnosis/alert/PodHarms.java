@@ -41,6 +41,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import io.kubepods.diagnosis.problems.checks.Drift;
+import java.util.EnumSet;
+import java.util.Set;
 
 /**
  * Turns the problems and terminations of one pod into harms, which may open alerts.
@@ -59,8 +62,9 @@ public record PodHarms(
         }
         List<Harm> harms = new ArrayList<>(0);
         for (Problem problem : problems) {
+            Set<Alert> alerts = EnumSet.noneOf(Alert.class); // of several triggers for one alert, the first counts
             for (Trigger trigger : Catalogue.triggers(problem.id())) {
-                if (!trigger.countsTerminations() && isHarm(problem, trigger)) {
+                if (!trigger.countsTerminations() && isHarm(problem, trigger) && alerts.add(trigger.alert())) {
                     harms.add(lastingHarm(trigger, problem, addValues.apply(problem)));
                 }
             }
@@ -132,8 +136,11 @@ public record PodHarms(
                 && Clients.canOverload(pod, requireNonNullElse(problem.container(), ""));
     }
 
-    /** Returns the limit that the fix raises; "" if there is none. */
+    /** Returns the limit that the fix raises, or that the kernel's quota should equal; "" if there is none. */
     private static String raisedLimit(Problem problem, SpecLimits limits) {
+        if (problem.id().equals(Drift.ID)) {
+            return limits.text(/* isOfPod= */ problem.container() == null);
+        }
         return problem.raise()
                 .filter(Raise::isLimit)
                 .map(raise -> limits.text(raise.isOfPod()))

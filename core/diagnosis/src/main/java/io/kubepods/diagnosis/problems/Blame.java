@@ -33,13 +33,14 @@ import org.jspecify.annotations.Nullable;
  * @param suspects the workloads and system services that used the resource, the largest excess first
  * @param waiting the pods that wait, without the culprit's own pods
  * @param isRollout true if the starts of servers and workers explain the waits, which then end by themselves
+ * @param isOfHost true if the node is a container, and its own work is too little to explain the waits
  */
 public record Blame(
         Resource resource,
         @Nullable Suspect culprit,
         List<Suspect> suspects,
         List<Waiting> waiting,
-        boolean isRollout) {
+        boolean isRollout, boolean isOfHost) {
     /** The ids of a culprit's problems. A pod that accepts one is not told to change. */
     public static final String CPU_HOG = "cpu_hog";
 
@@ -76,7 +77,8 @@ public record Blame(
         SYSTEM_SERVICE,
         CONTAINER_RUNTIME,
         LOW_REQUESTS,
-        NODE_FULL;
+        NODE_FULL,
+        HOST;
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);
@@ -87,7 +89,12 @@ public record Blame(
     public record Waiting(Pod pod, boolean canRaiseRequest) {}
 
     public static Blame none(Resource resource) {
-        return new Blame(resource, null, List.of(), List.of(), false);
+        return new Blame(resource, null, List.of(), List.of(), /* isRollout= */ false, /* isOfHost= */ false);
+    }
+
+    /** Returns the blame for waits that other work on the node's host has caused. It has no suspects. */
+    public static Blame ofHost(List<Waiting> waiting) {
+        return new Blame(Resource.CPU, null, List.of(), waiting, /* isRollout= */ false, /* isOfHost= */ true);
     }
 
     /** Finds the culprit. {@code isInAlert} is true for the culprit of an alert that is open or pending. */
@@ -107,7 +114,7 @@ public record Blame(
                 .sum();
         boolean isRollout =
                 culprit != null ? isStarting(culprit) : startupExcess > MIN_SHARE_OF_WORKLOAD * totalUse(suspects);
-        return new Blame(resource, others.isEmpty() ? null : culprit, suspects, others, isRollout);
+        return new Blame(resource, others.isEmpty() ? null : culprit, suspects, others, isRollout, /* isOfHost= */ false);
     }
 
     /** Returns the suspect with most of the excess, or null. The culprit of an alert is preferred. */
@@ -157,6 +164,9 @@ public record Blame(
 
     /** Returns the reason for the waits. A workload that accepts being the culprit is not named as the reason. */
     public Cause cause() {
+        if (isOfHost) {
+            return Cause.HOST;
+        }
         Pod pod = culprit == null ? null : culprit.largest().pod();
         if (culprit != null && pod == null) {
             return RUNTIME_OR_KUBELET.matcher(culprit.name()).matches()

@@ -38,6 +38,9 @@ public final class BlameWords {
 
     /** Returns a sentence on who took the resource; "" if unknown. It leaves out the workload of a given pod. */
     public String users(@Nullable Pod pod) {
+        if (blame.isOfHost()) {
+            return "The node is a container, and its own work is too little to explain that.";
+        }
         if (blame.suspects().isEmpty()) {
             return "";
         }

@@ -204,7 +204,7 @@ public final class ProblemTracker {
                 named.map(Termination::namespace).orElse(subject.namespace),
                 named.map(Termination::pod).orElse(subject.name),
                 pods.apply(subject.uid),
-                node.model().node().memory().total(),
+                node.model().node().memory().seenByKubelet(),
                 time);
         return node.harms(harms, problems);
     }

@@ -182,7 +182,7 @@ public final class PodReporter {
     }
 
     private static PodReport.Container container(ContainerState container, NodeModel model) {
-        long nodeBytes = model.node().memory().total();
+        long nodeBytes = model.node().memory().seenByKubelet();
         PodSpec spec = container.pod().spec();
         boolean hasScore = spec.isKnown() && container.isNamed() && nodeBytes > 0;
         return new PodReport.Container(
