@@ -42,6 +42,7 @@ for path in "$JAR" "$ARCHIVE"; do
 done
 user=(setpriv --reuid=10990 --regid=10990 --clear-groups --bounding-set=-all)
 put "${containers[exits]}" pids.max=5
+launch exits true 'mkdir "'$state'/done/exits"; exit' # only gVisor has a container in whose cgroup nothing ever ran
 start_agent full
 start_agent standard "${user[@]}"
 [[ $(uname -r) == 6.1.* ]] || start_agent minimal unshare --pid --kill-child --mount-proc "${user[@]}"

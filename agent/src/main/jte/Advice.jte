@@ -1,6 +1,11 @@
 @param AdvicePage page
 !{var advice = page.advice();}
-@template.Subpage(title = page.title(), time = page.time(), main = @`
+@template.Subpage(title = page.title(), time = page.time(), namespace = page.namespace(), main = @`
+  @if(advice.containers().isEmpty() && advice.unobserved() == 0)
+    <p>This node has no containers${page.namespace().isEmpty() ? "" : " in the namespace " + page.namespace()}. <a href="/?view=advice">Show all namespaces</a></p>
+  @elseif(AdviceText.groups(advice).isEmpty())
+    <p>The agent recommends no change.</p>
+  @endif
   @for(var group : AdviceText.groups(advice))
     <h2>${group.heading()}</h2>
     <table class="advice">

@@ -24,7 +24,7 @@
     <th scope="row"><b>${row.container()}</b>${row.running() ? "" : " (not running)"}</th>
   @endif
   @template.Cell("Delay", ContainerTable.delay(row.cpu()))
-  @template.Cell("Throttled, last min", HumanUnits.percent(row.throttled()))
+  @template.Cell("Throttle ratio", HumanUnits.percent(row.throttled()))
   @template.Cell("Worst second", HumanUnits.percent(row.throttledWorst()))
   <td class="history">
     @if(spark.highest() > 0)
@@ -36,12 +36,12 @@
     @endif
   </td>
   @template.Cell("CPU", ContainerTable.useAndLimit(HumanUnits.cores(row.cpu().cores()), HumanUnits.cores(row.cpu().limitCores())))
-  <td data-is="${memory.isEmpty() ? null : "Memory"}">${memory}
+  <td data-is="${memory.isEmpty() ? null : "Working set"}">${memory}
     @if(ContainerTable.hadSpike(row.memory()))
       <div>highest ${HumanUnits.bytes(row.memory().workingSetMaxBytes())}</div>
     @endif
   </td>
-  <td data-is="${row.memoryRatio() == null ? null : "Of its limit"}">${ContainerTable.memoryShare(row)}
+  <td data-is="${row.memoryRatio() == null ? null : "Of its limit"}">${HumanUnits.percent(row.memory().ratio())}
     @if(bar != null)
       <svg class="bar" viewBox="0 0 100 6" preserveAspectRatio="none" role="img" aria-label="${bar.label()}">
         <title>${bar.label()}</title>
@@ -49,6 +49,9 @@
           <rect class="${segment.cssClass()}" x="${segment.x()}" width="${segment.width()}" height="6"/>
         @endfor
       </svg>
+    @endif
+    @if(!ContainerTable.podsShare(row).isEmpty())
+      <div>${ContainerTable.podsShare(row)}</div>
     @endif
     @if(!ContainerTable.highestShare(row).isEmpty())
       <div>highest ${ContainerTable.highestShare(row)}</div>

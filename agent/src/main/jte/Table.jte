@@ -8,11 +8,11 @@
       @template.Column("Problems", ContainerOrder.TROUBLE, query)
     @endif
     @template.Column("Delay, last min", ContainerOrder.DELAY, query)
-    @template.Column("Throttled, last min", ContainerOrder.THROTTLED, query)
+    @template.Column("Throttle ratio, last min", ContainerOrder.THROTTLED, query)
     @template.Column("Worst second", ContainerOrder.WORST, query)
-    <th scope="col" class="history">Throttled, last 10 min</th>
+    <th scope="col" class="history">Last 10 min</th>
     @template.Column("CPU", ContainerOrder.CPU, query)
-    @template.Column("Memory", ContainerOrder.USAGE, query)
+    @template.Column("Working set", ContainerOrder.USAGE, query)
     @template.Column("Of its limit", ContainerOrder.MEMORY, query)
     @template.Column("OOMs", ContainerOrder.OOMS, query)
     @if(table.hasRanks())
@@ -28,6 +28,9 @@
 </table></div>
 <p class="legend">
   Memory: <i class="a"></i> anonymous, <i class="s"></i> shared, <i class="k"></i> kernel, <i class="c"></i> page cache. The highest values are those of the last ten minutes, with short spikes. The highest share leaves out page cache.
+  The share of the pod's limit appears if the container would reach that limit first.
+  OOMs: how often it ran out of memory, as in <code>kubepods_ooms_total</code>. One OOM can cause several OOM kills, which <code>kubepods_container_oom_kills_total</code> counts.
+  An empty cell means no delay, no OOM, no such limit, or no measurement.
   @if(table.hasRanks())
     OOM kill order: the kernel kills 1 first if the node runs out of memory.
     Eviction order: the kubelet evicts 1 first when memory becomes short.

@@ -1,15 +1,14 @@
 package io.kubepods.agent.metrics;
 
 import io.kubepods.oom.incident.OomIncident;
-import io.kubepods.oom.series.ScrapedOoms;
 import io.kubepods.oom.log.OomKill;
+import io.kubepods.oom.series.SeriesKey;
 import io.prometheus.metrics.model.snapshots.Exemplar;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import io.kubepods.oom.series.SeriesKey;
 
 /**
  * Exemplars for OpenMetrics and protobuf: the latest OOM of each counter whose victim the kernel log names.

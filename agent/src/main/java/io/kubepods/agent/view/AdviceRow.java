@@ -1,9 +1,11 @@
 package io.kubepods.agent.view;
 
+import io.kubepods.diagnosis.needs.Basis;
 import io.kubepods.diagnosis.report.AdviceReport.Container;
 import io.kubepods.diagnosis.report.AdviceReport.Setting;
 import io.kubepods.diagnosis.sizing.ResourceSetting.Change;
 import io.kubepods.model.Code;
+import io.kubepods.model.kubelet.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,11 +23,22 @@ record AdviceRow(String field, String current, String recommended, String why) {
             rows.add(new AdviceRow(
                     setting.setting(),
                     Objects.toString(setting.now(), "none"),
-                    AdviceText.isKept(setting) ? "no change" : Objects.toString(setting.recommended(), "none"),
+                    recommended(setting),
                     why.equals(previousWhy) ? "the same reason" : why));
             previousWhy = why;
         }
         AdviceText.notes(container, change).forEach(note -> rows.add(new AdviceRow("", "", "", note)));
         return rows;
+    }
+
+    /** Returns the new value, or what to do instead if the node cannot spare more. */
+    private static String recommended(Setting setting) {
+        if (!AdviceText.isKept(setting)) {
+            return Objects.toString(setting.recommended(), "none");
+        }
+        if (!setting.isBecauseOf(Basis.Kind.NODE_SIZE)) {
+            return "no change";
+        }
+        return setting.setting().endsWith(Resource.CPU.limitName) ? "more replicas" : "a larger node";
     }
 }

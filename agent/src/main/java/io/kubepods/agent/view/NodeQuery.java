@@ -52,6 +52,11 @@ record NodeQuery(ContainerOrder order, String namespace, String find, boolean is
         return "?view=advice" + parameter("namespace", namespace);
     }
 
+    /** Returns the link to the list of one namespace; "" for all. */
+    static String link(String namespace) {
+        return namespace.isEmpty() ? "" : "?namespace=" + Html.urlEncoded(namespace);
+    }
+
     static String label(ContainerOrder order) {
         return order.name().toLowerCase(Locale.ROOT);
     }

@@ -1,29 +1,28 @@
 package io.kubepods.agent.alert;
 
 import static io.kubepods.PlainNode.BURSTABLE;
-import static io.kubepods.PlainNode.KUBEPODS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kubepods.agent.support.Exposition.Sample;
-import org.junit.jupiter.api.Test;
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.Exposition;
+import io.kubepods.agent.support.Exposition.Sample;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.diagnosis.report.NodeReport;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.io.IOException;
 
 /** The limit that counts is not the container's: it is on a sandbox, above the pod, or on the node's own container. */
 class LimitElsewhereTest extends CrowdedScenario {
@@ -40,7 +39,10 @@ class LimitElsewhereTest extends CrowdedScenario {
         node.repeat(25 * 60, 1, () -> {
             long used = (isThrottled ? 200_000 : 20_000) * ++seconds;
             long stopped = isThrottled ? 800_000 * seconds : 0;
-            node.node.write(parentOf(sandbox), "cpu.stat", PlainNode.cpuStat(used, 10 * seconds, isThrottled ? 10 * seconds : 0, stopped));
+            node.node.write(
+                    parentOf(sandbox),
+                    "cpu.stat",
+                    PlainNode.cpuStat(used, 10 * seconds, isThrottled ? 10 * seconds : 0, stopped));
             node.node.write(sandbox, "cpu.stat", PlainNode.cpuStat(used, 0, 0, 0));
         });
 
@@ -63,7 +65,8 @@ class LimitElsewhereTest extends CrowdedScenario {
         assertEquals(
                 List.of("plain-0/main"),
                 node.scrapeAll().stream()
-                        .filter(each -> !each.label("container").isEmpty() && each.name().matches(".*(usage|ooms|kills).*"))
+                        .filter(each -> !each.label("container").isEmpty()
+                                && each.name().matches(".*(usage|ooms|kills).*"))
                         .map(each -> each.label("pod") + "/" + each.label("container"))
                         .distinct()
                         .toList());
@@ -92,7 +95,8 @@ class LimitElsewhereTest extends CrowdedScenario {
         "128Gi, 8589934592, 8192, 242",
         "128Gi, max, 131072, 123122"
     })
-    void aNodeThatIsAContainerHasItsOwnSize(String capacity, String max, long total, long available) throws IOException {
+    void aNodeThatIsAContainerHasItsOwnSize(String capacity, String max, long total, long available)
+            throws IOException {
         node.setSize("16", capacity);
         makeNodeAContainer(max);
         useOnNode(7_950);
@@ -102,7 +106,8 @@ class LimitElsewhereTest extends CrowdedScenario {
         assertEquals(total * MEBI, value("kubepods_node_memory_capacity_bytes"));
         assertEquals(available * MEBI, value("kubepods_node_memory_available_bytes"));
         assertEquals(Math.min(available, 100 << 10) * MEBI, value("kubepods_node_memory_available_kernel_bytes"));
-        NodeReport.Memory onPage = Diagnosed.reports(node.agent.sampler()).node().memory();
+        NodeReport.Memory onPage =
+                Diagnosed.reports(node.agent.sampler()).node().memory();
         assertEquals(total * MEBI, onPage.totalBytes());
         assertEquals(available * MEBI, onPage.availableBytes());
     }
@@ -111,7 +116,8 @@ class LimitElsewhereTest extends CrowdedScenario {
     void aPodFillsTheLimitOfItsNodesContainer() throws IOException {
         node.setSize("16", "128Gi");
         makeNodeAContainer(Long.toString(350 * MEBI));
-        TestPod grower = node.runUnlimited("StatefulSet", "shop", "grower-0", 100).withEventFiles();
+        TestPod grower =
+                node.runUnlimited("StatefulSet", "shop", "grower-0", 100).withEventFiles();
         for (int used = 10; used <= 310; used += 10) {
             grower.use(used);
             useOnNode(40 + used);
@@ -158,7 +164,9 @@ class LimitElsewhereTest extends CrowdedScenario {
     }
 
     private void makeNodeAContainer(String memoryMax) throws IOException {
-        Files.writeString(node.node.procfs.resolve("meminfo"), "MemTotal: %d kB\nMemAvailable: %d kB\n".formatted(128L << 20, 100L << 20));
+        Files.writeString(
+                node.node.procfs.resolve("meminfo"),
+                "MemTotal: %d kB\nMemAvailable: %d kB\n".formatted(128L << 20, 100L << 20));
         node.node.write(ROOT, "memory.max", memoryMax + "\n");
         useOnNode(100);
     }
@@ -171,8 +179,14 @@ class LimitElsewhereTest extends CrowdedScenario {
     /** As in cri-o#9251. The twin has 10m in its spec. */
     @Test
     void aQuotaBelowTheSpecAlertsAsEarlyAsThrottling() throws IOException {
-        TestPod faulty = node.create("StatefulSet", "shop", "faulty-0").withLimits(2_000, 256).start().withPort();
-        TestPod twin = node.create("StatefulSet", "shop", "twin-0").withLimits(10, 256).start().withPort();
+        TestPod faulty = node.create("StatefulSet", "shop", "faulty-0")
+                .withLimits(2_000, 256)
+                .start()
+                .withPort();
+        TestPod twin = node.create("StatefulSet", "shop", "twin-0")
+                .withLimits(10, 256)
+                .start()
+                .withPort();
         node.node.write(faulty.main.path(), "cpu.max", "1000 100000\n");
         node.repeat(20 * 60, 1, () -> {
             seconds++;
@@ -181,10 +195,13 @@ class LimitElsewhereTest extends CrowdedScenario {
         });
 
         assertAlerts("problem faulty-0", "throttled twin-0 overloaded limits.cpu");
-        Map<String, AlertNode.Span> byAlert = node.spans().stream().collect(Collectors.toMap(AlertNode.Span::alert, span -> span));
+        Map<String, AlertNode.Span> byAlert =
+                node.spans().stream().collect(Collectors.toMap(AlertNode.Span::alert, span -> span));
         AlertNode.Span drift = Objects.requireNonNull(byAlert.get("problem"));
-        assertEquals("drift 2", drift.labels().get("problem") + " " + drift.labels().get("limit"));
-        assertTrue(drift.from() <= Objects.requireNonNull(byAlert.get("throttled")).from(), byAlert::toString);
+        assertEquals(
+                "drift 2", drift.labels().get("problem") + " " + drift.labels().get("limit"));
+        assertTrue(
+                drift.from() <= Objects.requireNonNull(byAlert.get("throttled")).from(), byAlert::toString);
         assertExplains("shop/faulty-0", "That quota of 10m throttles it in 100 % of periods.");
         assertFalse(node.explain("shop/faulty-0").contains("4000m"), () -> node.explain("shop/faulty-0"));
     }
@@ -195,7 +212,10 @@ class LimitElsewhereTest extends CrowdedScenario {
     void aQuotaAboveThePod(String cgroup) throws IOException {
         makeNodeAContainer("max");
         node.node.write(cgroup, "cpu.max", "20000 100000\n");
-        TestPod web = node.create("StatefulSet", "shop", "web-0").withLimits(2_000, 256).start().withPort();
+        TestPod web = node.create("StatefulSet", "shop", "web-0")
+                .withLimits(2_000, 256)
+                .start()
+                .withPort();
         TestPod idle = node.run("shop", "idle-0").withPort();
         node.node.write(idle.main.path(), "cpu.stat.local", "throttled_usec 0\n");
         node.repeat(20 * 60, 1, () -> {

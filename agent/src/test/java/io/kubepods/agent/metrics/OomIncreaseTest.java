@@ -14,16 +14,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.ParameterizedTest;
 
 /** {@code increase() > 0} is true for each kill, and never without one, for every counter with "oom" in its name. */
 @ParameterizedClass
@@ -131,7 +131,9 @@ class OomIncreaseTest {
         assertEquals(withoutCadvisor(oomCounters(oldScrape)), withoutCadvisor(lastOomCounters()));
         // These series have new labels, but the same values.
         assertEquals(Map.of("build/main", 2.0, "old-0/main", 2.0), cadvisorValues(node.scrapes.getLast()));
-        cadvisorValues(oldScrape).forEach((name, value) -> assertEquals(value, cadvisorValues(node.scrapes.getLast()).get(name)));
+        cadvisorValues(oldScrape)
+                .forEach((name, value) -> assertEquals(
+                        value, cadvisorValues(node.scrapes.getLast()).get(name)));
 
         killAtLimit(old);
         old.restart(137, "OOMKilled");

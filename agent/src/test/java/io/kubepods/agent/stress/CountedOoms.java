@@ -1,9 +1,9 @@
 package io.kubepods.agent.stress;
 
-import io.kubepods.sampler.NodeSampler;
 import io.kubepods.oom.series.DelayedCount;
 import io.kubepods.oom.series.ScrapedOoms;
 import io.kubepods.oom.series.SeriesKey;
+import io.kubepods.sampler.NodeSampler;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +44,8 @@ final class CountedOoms {
     }
 
     long total() {
-        return ended + waiting + lastCounts.values().stream().mapToLong(Long::longValue).sum();
+        return ended
+                + waiting
+                + lastCounts.values().stream().mapToLong(Long::longValue).sum();
     }
 }

@@ -3,6 +3,7 @@ package io.kubepods.agent.support;
 import io.kubepods.Diagnosed;
 import io.kubepods.SimulatedNode;
 import io.kubepods.agent.kubernetes.pods.ApiPods;
+import io.kubepods.agent.metrics.CadvisorMetrics;
 import io.kubepods.agent.metrics.MetricSettings;
 import io.kubepods.agent.metrics.NodeMetrics;
 import io.kubepods.agent.metrics.Profile;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.function.Function;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
-import io.kubepods.agent.metrics.CadvisorMetrics;
 
 /** The real agent on a simulated node, and a Prometheus that only keeps the scrapes. Times are seconds since the start. */
 public final class AlertNode implements AutoCloseable {
@@ -252,7 +252,8 @@ public final class AlertNode implements AutoCloseable {
             samples.addAll(scrapeNow());
         }
         if (isScraped() && !fromCadvisor.isEmpty()) {
-            MetricSettings only = new MetricSettings(Map.of(), Profile.of(settings.profile().name(), fromCadvisor), Set.of());
+            MetricSettings only =
+                    new MetricSettings(Map.of(), Profile.of(settings.profile().name(), fromCadvisor), Set.of());
             List<Sample> all = ServedCounters.read(new CadvisorMetrics(agent.sampler(), node.clock, only), Format.TEXT);
             all.stream().filter(each -> fromCadvisor.contains(each.name())).forEach(samples::add);
         }

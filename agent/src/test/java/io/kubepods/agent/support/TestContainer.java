@@ -17,6 +17,7 @@ public final class TestContainer {
     public final String name;
     String probe = "";
     boolean hasPort;
+    boolean isReady = true;
     int requestMillis = -1;
     int requestMebibytes;
 
@@ -66,6 +67,10 @@ public final class TestContainer {
 
     public int requestMillis() {
         return requestMillis;
+    }
+
+    public int requestMebibytes() {
+        return requestMebibytes;
     }
 
     public int mebibytes() {
@@ -164,7 +169,8 @@ public final class TestContainer {
 
     private void writeLimits(String cgroup, int cpu, long memory) {
         node.write(cgroup, "cpu.max", (cpu == 0 ? "max" : 100 * cpu) + " 100000\n");
-        node.write(cgroup, "memory.max", (memory == 0 ? "max" : memory << 20) + "\n");
+        long bytes = pod.form == SpecForm.DECIMAL ? 1_000_000 * memory / 4_096 * 4_096 : memory << 20;
+        node.write(cgroup, "memory.max", (memory == 0 ? "max" : bytes) + "\n");
     }
 
     /** Uses up the quota of the next periods, with as few threads as that takes. */
@@ -325,15 +331,21 @@ public final class TestContainer {
     }
 
     private String resources() {
+        return pod.form == SpecForm.POD_LEVEL ? "resources: {}" : amounts();
+    }
+
+    /** Returns its requests and limits, as in a spec. */
+    String amounts() {
+        String unit = pod.form == SpecForm.DECIMAL ? "M" : "Mi";
         if (requestMillis == 0) {
             return "resources: {}";
         }
-        return "resources: {requests: {%s memory: %dMi}, limits: {%s %s}}"
+        return "resources: {requests: {%s memory: %s}, limits: {%s %s}}"
                 .formatted(
                         requestMillis > 0 ? "cpu: " + requestMillis + "m," : "",
-                        requestMebibytes,
+                        requestMebibytes + unit,
                         cpuMillis == 0 ? "" : "cpu: " + cpuMillis + "m,",
-                        mebibytes == 0 ? "" : "memory: " + mebibytes + "Mi");
+                        mebibytes == 0 ? "" : "memory: " + mebibytes + unit);
     }
 
     String spec() {
@@ -346,7 +358,7 @@ public final class TestContainer {
                 .formatted(
                         name,
                         resources(),
-                        instance > 0,
+                        instance > 0 && isReady,
                         restarts,
                         instance > 0 ? "c://" + id(instance) : "",
                         state,

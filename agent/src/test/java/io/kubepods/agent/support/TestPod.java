@@ -22,6 +22,7 @@ public final class TestPod {
     public final TestContainer main;
     final int number;
     boolean keepsOldLimits;
+    SpecForm form = SpecForm.PLAIN;
 
     private final AlertNode host;
     private String kind;
@@ -56,6 +57,18 @@ public final class TestPod {
     public TestPod withRequests(int cpuMillis, int mebibytes) {
         main.requestMillis = cpuMillis;
         main.requestMebibytes = mebibytes;
+        return this;
+    }
+
+    /** Sets how the spec of a pod with one container is written. Call before it starts. */
+    public TestPod writtenAs(SpecForm value) {
+        form = value;
+        return this;
+    }
+
+    /** Lets the readiness probe of a pod that has not started yet always fail. */
+    public TestPod neverReady() {
+        main.isReady = false;
         return this;
     }
 
@@ -97,7 +110,7 @@ public final class TestPod {
 
     private TestPod start(Instant time) {
         host.running.add(this);
-        phase = "phase: Running";
+        phase = main.isReady ? "phase: Running" : phase.replace("Pending", "Running");
         containers.forEach(each -> each.start(time));
         return show();
     }
@@ -249,7 +262,7 @@ public final class TestPod {
         return ApiPods.read("""
                 {metadata: {namespace: %s, name: %s, uid: %s, %s generation: %d, annotations: %s, labels: {%s},
                    ownerReferences: [{apiVersion: %s/v1, kind: '%s', name: %s, controller: true}]},
-                 spec: {restartPolicy: %s, containers: %s},
+                 spec: {restartPolicy: %s, %s containers: %s},
                  status: {%s, startTime: '%s', containerStatuses: %s}}""".formatted(
                         namespace,
                         name,
@@ -262,6 +275,7 @@ public final class TestPod {
                         kind,
                         name.replaceFirst("-\\w+$", ""),
                         isJob ? "Never" : "Always",
+                        form == SpecForm.POD_LEVEL ? main.amounts() + "," : "",
                         containers.stream().map(TestContainer::spec).toList(),
                         phase,
                         createdAt,

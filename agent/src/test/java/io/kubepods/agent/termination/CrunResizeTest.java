@@ -3,14 +3,14 @@ package io.kubepods.agent.termination;
 import static io.kubepods.PlainNode.containerPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kubepods.agent.metrics.exposition.Format;
-import java.io.IOException;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import io.kubepods.agent.metrics.NodeMetrics;
+import io.kubepods.agent.metrics.exposition.Format;
 import io.kubepods.agent.support.ServedCounters;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** crun gives a container two cgroups, and resizes one after the other. A throttling counter must never fall a little. */
 class CrunResizeTest extends TerminationsNode {
@@ -56,7 +56,10 @@ class CrunResizeTest extends TerminationsNode {
 
     private void set(String cgroup, int quotaMicros, int throttledPeriods) {
         node.write(cgroup, "cpu.max", quotaMicros + " 100000\n");
-        node.write(cgroup, "cpu.stat", PlainNode.cpuStat(1_000L * throttledPeriods, throttledPeriods, throttledPeriods, 0));
+        node.write(
+                cgroup,
+                "cpu.stat",
+                PlainNode.cpuStat(1_000L * throttledPeriods, throttledPeriods, throttledPeriods, 0));
     }
 
     private double throttledPeriods() throws IOException {

@@ -5,10 +5,10 @@ import static io.kubepods.PlainNode.podPath;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import org.junit.jupiter.api.Test;
 import io.kubepods.Diagnosed;
 import io.kubepods.PlainNode;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 /** The field {@code ooms} of a container in /api/v1/node is 0 only if the container is known to have had no OOM. */
 class ListedOomsTest extends TerminationsNode {

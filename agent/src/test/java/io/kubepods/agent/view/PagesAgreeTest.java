@@ -54,17 +54,9 @@ class PagesAgreeTest {
         return Pattern.compile(pattern, Pattern.DOTALL).matcher(html).results();
     }
 
-    private static Map<String, JsonNode> blocks(String pod) throws Exception {
-        return blocksIn(page(pod));
-    }
-
-    /** Returns the blocks after a user has also taken the raises that no fix needs. Each then replaces the line above it. */
-    private static Map<String, JsonNode> blocksWithOptionalRaises(String pod) throws Exception {
-        return blocksIn(page(pod).replaceAll("(?m)^.*# as now\n( +)# (.*the fix does not need it)", "$1$2"));
-    }
-
     /** Returns the blocks by the container's name; "" for the whole pod. */
-    private static Map<String, JsonNode> blocksIn(String html) {
+    private static Map<String, JsonNode> blocks(String pod) throws Exception {
+        String html = page(pod);
         Map<String, JsonNode> blocks = new HashMap<>();
         find("<h3>(?:Container (\\S+)|The whole pod) .*?<pre class=\"yaml\">(.*?)</pre>", html)
                 .forEach(each -> blocks.put(
@@ -88,7 +80,7 @@ class PagesAgreeTest {
         Map<String, String> values = new HashMap<>();
         find("<tbody>.*?<a [^>]*>(.*?)</a> <b>(.*?)</b>(.*?)</tbody>", html)
                 .forEach(group -> find("\"Field\">([^<]*)<.*?\"Recommended\">([^<]*)<", group.group(3))
-                        .filter(row -> !row.group(2).equals("no change"))
+                        .filter(row -> row.group(2).matches("\\d.*"))
                         .forEach(row ->
                                 values.put(group.group(1) + " " + group.group(2) + " " + row.group(1), row.group(2))));
         return values;
@@ -122,14 +114,13 @@ class PagesAgreeTest {
         assertTrue(checks.size() > 40, checks.size() + " values");
         for (Map.Entry<String, String> each : recommended.entrySet()) {
             String[] name = each.getKey().split(" ", -1);
-            checks.add(() -> assertEquals(
-                    each.getValue(), inBlock(blocksWithOptionalRaises(name[0]), name[1], name[2]), each.getKey()));
+            checks.add(() -> assertEquals(each.getValue(), inBlock(blocks(name[0]), name[1], name[2]), each.getKey()));
         }
         assertAll(checks);
     }
 
     @Test
-    void aBlockChangesNoMoreOfAResourceThanItsFix() throws Exception {
+    void aBlockSaysWhichRaisesItsFixDoesNotNeed() throws Exception {
         List<Executable> checks = new ArrayList<>();
         for (String pod : pods()) {
             PodReport report = PodSearch.explain(Diagnosed.of(demo), pod);
@@ -145,7 +136,9 @@ class PagesAgreeTest {
                     String resource = field.substring(field.indexOf('.'));
                     if (!fixed.contains(field) && fixed.stream().anyMatch(each -> each.endsWith(resource))) {
                         String current = Objects.toString(setting.now(), "");
-                        checks.add(() -> assertEquals(current, inBlock(blocks, advice.container(), field), pod));
+                        boolean isKept = current.equals(inBlock(blocks, advice.container(), field));
+                        checks.add(() -> assertTrue(
+                                isKept || setting.reason().endsWith("the fix does not need it"), pod + " " + setting));
                     }
                 }
             }
@@ -158,9 +151,73 @@ class PagesAgreeTest {
     @Test
     void thePodsOwnRequestRisesOnlyWithThoseOfItsContainers() throws Exception {
         String request = "spec.resources.requests.cpu";
-        assertEquals("200m", inBlock(blocks("invoices"), "", request));
+        assertEquals("540m", inBlock(blocks("invoices"), "", request));
         assertFalse(page("invoices").contains("Also raise " + request));
-        assertEquals("540m", inBlock(blocksWithOptionalRaises("invoices"), "", request));
+        assertTrue(page("invoices").matches("(?s).*cpu: 540m +# now 200m; optional.*"), page("invoices"));
+    }
+
+    private static String text(String html) {
+        return html.replaceAll("(?s)<svg.*?</svg>|<[^>]*>", " ").replaceAll("\\s+", " ");
+    }
+
+    private static String list(Map<String, List<String>> query) throws Exception {
+        return Rendered.html(Rendered.get(demo, "/", query));
+    }
+
+    @Test
+    void aShareIsThatOfTheTwoNumbersBesideIt() throws Exception {
+        List<MatchResult> cells = find("([\\d.]+)Mi / (\\d+)Mi (?:highest \\S+ )?(\\d+) %", text(list(Map.of())))
+                .toList();
+
+        assertTrue(cells.size() > 15, cells.size() + " cells");
+        for (MatchResult cell : cells) {
+            double share = 100 * Double.parseDouble(cell.group(1)) / Double.parseDouble(cell.group(2));
+            assertEquals(share, Double.parseDouble(cell.group(3)), 1, cell.group());
+        }
+    }
+
+    @Test
+    void theListHasTheWordsOfTheReadme() throws Exception {
+        String text = text(list(Map.of()));
+
+        for (String words : List.of(
+                "Throttle ratio", "Working set", "One OOM can cause several OOM kills", "An empty cell means")) {
+            assertTrue(text.contains(words), words);
+        }
+    }
+
+    @Test
+    void aPeakOfTheAdviceIsToldApartFromThatOfTheTable() throws Exception {
+        assertTrue(
+                page("exports").contains("its estimated need at a peak, not its working set, was 22"), page("exports"));
+    }
+
+    @Test
+    void aLimitThatCannotRiseHasItsFixAndWhatTheNodeCanSpare() throws Exception {
+        String text = text(list(Map.of("view", List.of("advice"))));
+
+        assertTrue(
+                text.matches(
+                        ".* limits.cpu 1 more replicas it may need more, but the node can spare only \\d+m? of CPU.*"),
+                text);
+    }
+
+    @Test
+    void aContainerThatRestartsIsPromisedNoValue() throws Exception {
+        assertTrue(
+                text(page("feed")).contains("For a value, the agent must watch it for ten minutes without a restart."),
+                page("feed"));
+    }
+
+    @Test
+    void theRecommendationsKeepTheirNamespace() throws Exception {
+        String unknown = list(Map.of("view", List.of("advice"), "namespace", List.of("a&b")));
+        String known = list(Map.of("view", List.of("advice"), "namespace", List.of("shop")));
+
+        assertTrue(unknown.contains("This node has no containers in the namespace a&amp;b."), unknown);
+        assertTrue(unknown.contains("href=\"/?namespace=a%26b\""), unknown);
+        assertFalse(known.contains("has no containers"), known);
+        assertTrue(known.contains("href=\"/?namespace=shop\""), known);
     }
 
     @Test

@@ -4,14 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.kubepods.Diagnosed;
+import io.kubepods.PlainNode;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.TestPod;
 import io.kubepods.diagnosis.report.ContainerReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The row of a container that was throttled and used 200Mi of 256Mi before its restart. Its new instance is idle, and uses 80Mi. */
 class RestartedContainerTest {
@@ -51,6 +55,32 @@ class RestartedContainerTest {
         assertEquals(80L << 20, row.memory().workingSetMaxBytes());
         assertEquals("", ContainerTable.highestShare(row));
         assertEquals(0, Sparkline.of(row.cpu().throttledSpans()).highest());
+    }
+
+    @Test
+    void itHasOneRowBeforeTheApiNamesItsNextInstance() throws IOException {
+        pod.main.backOff(1, "Error");
+        node.pass(20);
+        node.setApiUp(false);
+        pod.main.startAgain();
+
+        for (int second = 0; second < 30; second++) {
+            node.pass(1);
+            assertEquals(
+                    List.of("main"),
+                    Diagnosed.reports(node.agent.sampler()).node().containers().stream()
+                            .map(ContainerReport::container)
+                            .toList());
+        }
+    }
+
+    /** The pod's limit is 256Mi too. Its sandbox uses 2Mi, and files of an earlier instance use the rest. */
+    @ParameterizedTest
+    @CsvSource({"202, ''", "230, 90 % (pod)"})
+    void thePodsShareAppearsOnlyIfItsLimitComesFirst(long usedByPod, String share) throws IOException {
+        node.node.write(PlainNode.podPath(1), "memory.current", (usedByPod << 20) + "\n");
+
+        assertEquals(share, ContainerTable.podsShare(rowAfter(10)));
     }
 
     @Test

@@ -48,6 +48,10 @@ public final class CgroupOomCounters {
     }
 
     public final Cgroup cgroup;
+
+    /** The path of a slice; "" for other cgroups. It is kept, because a steady tick must not allocate it. */
+    public final String slicePath;
+
     public final @Nullable CgroupOomCounters parent;
 
     /** The pod of this pod's or container's cgroup; null for a slice. */
@@ -92,6 +96,7 @@ public final class CgroupOomCounters {
         this.owner = owner;
         this.origin = origin;
         pod = owner.pod();
+        slicePath = isSlice() ? cgroup.path() : "";
         limits = new CgroupLimits(cgroup, owner.container());
         if (parent != null) {
             parent.children.add(this);

@@ -41,7 +41,8 @@ final class Lookups {
 
     /** Returns a line about the recent series of the alert's container, for a metric that has no label limit. */
     static String ofContainer(String aggregation, String selector, String words) {
-        List<String> labels = LABELS.stream().filter(label -> !label.equals("limit")).toList();
+        List<String> labels =
+                LABELS.stream().filter(label -> !label.equals("limit")).toList();
         return line(aggregation.formatted(recentSeries(selector, labels)), labels, words);
     }
 

@@ -120,7 +120,8 @@ class PrometheusCountersLiveTest {
 
         SimulatedRuler ruler = ruler(Store.PROMETHEUS, 0);
         String slo = inManual("(?s)(1 - avg_over_time.*?)\n```").replace("7d", "1h");
-        // In Prometheus 3, rate() lacks one scrape of each range, and estimates that part. 30 s of an hour are 0.8 points.
+        // In Prometheus 3, rate() lacks one scrape of each range, and estimates that part. 30 s of an hour are 0.8
+        // points.
         ruler.expect("abs(100 * sum(" + slo + ") - 90) < bool 1", "{}");
         ruler.check(directory);
     }

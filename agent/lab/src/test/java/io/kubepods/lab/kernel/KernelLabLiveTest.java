@@ -33,8 +33,8 @@ class KernelLabLiveTest {
         KernelLabResponse scrape = lab.response("metrics.http");
         assertEquals("HTTP/1.1 200 OK", scrape.status());
         assertTrue(scrape.head().contains("content-type: text/plain; version=0.0.4"), scrape.head());
-        assertSaysWhatTheFilesSay(scrape.body(), first, second, cgroups);
-        assertSaysWhatTheFilesSay(lab.text("snapshot.txt"), second, third, cgroups);
+        assertSaysWhatTheFilesSay(scrape.body(), KernelLabContract.of(first, cgroups), KernelLabContract.of(second, cgroups));
+        assertSaysWhatTheFilesSay(lab.text("snapshot.txt"), ofSnapshot(second, cgroups), ofSnapshot(third, cgroups));
 
         KernelLabResponse cadvisor = lab.response("cadvisor.http");
         List<String> complaints = KernelLabComparison.cadvisorComplaints(
@@ -102,12 +102,15 @@ class KernelLabLiveTest {
                 .orElseThrow();
     }
 
-    private static void assertSaysWhatTheFilesSay(
-            String exposition, KernelLabDump before, KernelLabDump after, List<KernelLabCgroup> cgroups) {
-        List<String> complaints = KernelLabComparison.complaints(
-                KernelLabExposition.parse(exposition),
-                KernelLabContract.of(before, cgroups),
-                KernelLabContract.of(after, cgroups));
+    /** Returns the series that a snapshot has. It cannot count kills, because it has seen none happen. */
+    private static Map<String, Double> ofSnapshot(KernelLabDump dump, List<KernelLabCgroup> cgroups) {
+        Map<String, Double> series = KernelLabContract.of(dump, cgroups);
+        series.keySet().removeIf(each -> each.startsWith("kubepods_container_oom_kills_total{"));
+        return series;
+    }
+
+    private static void assertSaysWhatTheFilesSay(String exposition, Map<String, Double> before, Map<String, Double> after) {
+        List<String> complaints = KernelLabComparison.complaints(KernelLabExposition.parse(exposition), before, after);
         assertEquals("", String.join("\n", complaints));
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
-import java.util.List;
 
 /** The agent on a node like kind's: a container whose kubelet has the cgroup root /kubelet. {@code agent/lab/scenarios/kind} has the steps. */
 class NodeLabKindLiveTest {
@@ -44,7 +44,9 @@ class NodeLabKindLiveTest {
 
     @Test
     void findsNoDrift() throws IOException {
-        assertEquals(Map.of(POD + "hungry", 0.0, POD + "calm", 0.0, SERVER, 0.0, GROWER, 0.0), highest("kubepods_container_drift"));
+        assertEquals(
+                Map.of(POD + "hungry", 0.0, POD + "calm", 0.0, SERVER, 0.0, GROWER, 0.0),
+                highest("kubepods_container_drift"));
     }
 
     @Test
@@ -68,11 +70,16 @@ class NodeLabKindLiveTest {
         JsonNode problem = new ObjectMapper().readTree(lab.text("quota")).at("/problems/0");
         assertEquals("throttled", problem.path("id").asString());
         assertTrue(
-                problem.path("title").asString().matches("stopped for \\d+.% of the time by a CPU quota of 400m on the node's container"),
+                problem.path("title")
+                        .asString()
+                        .matches("stopped for \\d+.% of the time by a CPU quota of 400m on the node's container"),
                 problem::toString);
         assertEquals(
                 List.of(),
-                lab.text("quota-metrics").lines().filter(line -> line.matches("kubepods_container_cpu_delayed_seconds_total.*pod=\"server.*")).toList());
+                lab.text("quota-metrics")
+                        .lines()
+                        .filter(line -> line.matches("kubepods_container_cpu_delayed_seconds_total.*pod=\"server.*"))
+                        .toList());
     }
 
     @Test

@@ -244,6 +244,7 @@ class BrowserLiveTest {
     @Test
     void copyGivesWholeLinesAndSaysSo() throws Exception {
         visit((browser, url) -> {
+            browser.show(390, 3_000, false); // the comments wrap
             browser.open(url + "/pod?name=basket");
             browser.clickWithMouse(".copy");
             assertEquals("Copied", textOf(browser, ".copy"));
@@ -317,7 +318,7 @@ class BrowserLiveTest {
                 assertEquals(
                         "true",
                         browser.evaluate(
-                                "[...document.querySelectorAll('html, .wide')].every(each => each.scrollWidth <= Math.min(each.clientWidth, "
+                                "[...document.querySelectorAll('html, .wide, .yaml')].every(each => each.scrollWidth <= Math.min(each.clientWidth, "
                                         + width + "))"),
                         page + " scrolls sideways");
             }

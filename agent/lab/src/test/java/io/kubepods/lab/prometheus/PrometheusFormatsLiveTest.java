@@ -39,7 +39,8 @@ class PrometheusFormatsLiveTest {
                     + JOB.formatted(
                             "protobuf",
                             "PrometheusProto",
-                            (hasSetting ? "scrape_native_histograms: true\n  " : "") + "always_scrape_classic_histograms: true\n  ",
+                            (hasSetting ? "scrape_native_histograms: true\n  " : "")
+                                    + "always_scrape_classic_histograms: true\n  ",
                             demo.port());
             try (RunningPrometheus prometheus = new RunningPrometheus(directory, config, flags)) {
                 prometheus.awaitScrapes(20);

@@ -77,7 +77,8 @@ public final class RunningPrometheus implements AutoCloseable {
         String said = new String(asked.getInputStream().readAllBytes(), UTF_8);
         Matcher version = Pattern.compile("version (\\d+)\\.(\\d+)").matcher(said);
         return !version.find()
-                || 1_000 * Integer.parseInt(version.group(1)) + Integer.parseInt(version.group(2)) >= 1_000 * major + minor;
+                || 1_000 * Integer.parseInt(version.group(1)) + Integer.parseInt(version.group(2))
+                        >= 1_000 * major + minor;
     }
 
     /** The first value of an instant query; "" if the result is empty. */

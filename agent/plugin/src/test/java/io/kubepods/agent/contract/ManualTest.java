@@ -66,7 +66,8 @@ class ManualTest {
         Stream<String> lines = FILES.stream()
                 .filter(file -> file.toString().endsWith(".md"))
                 .flatMap(file -> Page.of(file).shellLines());
-        assertEquals(List.of(), lines.filter(line -> line.matches("(.*\\s)?#.*")).toList());
+        assertEquals(
+                List.of(), lines.filter(line -> line.matches("(.*\\s)?#.*")).toList());
     }
 
     @Test

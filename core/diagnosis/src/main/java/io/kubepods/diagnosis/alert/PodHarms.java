@@ -13,6 +13,7 @@ import io.kubepods.diagnosis.problems.Raise;
 import io.kubepods.diagnosis.problems.Step;
 import io.kubepods.diagnosis.problems.TerminationProblems;
 import io.kubepods.diagnosis.problems.Trigger;
+import io.kubepods.diagnosis.problems.checks.Drift;
 import io.kubepods.diagnosis.problems.checks.termination.LargestPart;
 import io.kubepods.diagnosis.problems.checks.termination.OomKilled;
 import io.kubepods.diagnosis.problems.checks.termination.ProbeFailed;
@@ -34,16 +35,15 @@ import io.kubepods.termination.Termination;
 import io.kubepods.termination.TerminationCause;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.kubepods.diagnosis.problems.checks.Drift;
-import java.util.EnumSet;
-import java.util.Set;
 
 /**
  * Turns the problems and terminations of one pod into harms, which may open alerts.

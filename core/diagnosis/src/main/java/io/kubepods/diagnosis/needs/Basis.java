@@ -39,6 +39,7 @@ public record Basis(Kind kind, long amount, boolean isStep) {
         /** With less, the JVM changes its collector. The amount is the memory limit that would otherwise be enough. */
         KEEPS_COLLECTOR,
         EXCLUSIVE_CPUS, // whole cores stay, because they may be exclusive
+        /** The node cannot spare the whole need. The amount is what it can spare. */
         NODE_SIZE,
         HIGHEST_CONTAINER_LIMIT, // a pod's limit must cover each container's limit
         SUM_OF_REQUESTS, // a pod's value must cover its containers' requests
@@ -48,7 +49,7 @@ public record Basis(Kind kind, long amount, boolean isStep) {
         CULPRIT,
         /** A raise of a resource that the container has a problem with. */
         RAISED_WITH_PROBLEM,
-        /** A raise that the fix of a problem with the same resource does not need. A pod's block of YAML has it only as a comment. */
+        /** A raise that the fix of a problem with the same resource does not need. */
         BESIDE_FIX,
         /** Withholds a value in reports, because the container has a problem with the resource. */
         HAS_PROBLEM,

@@ -40,7 +40,8 @@ public record Blame(
         @Nullable Suspect culprit,
         List<Suspect> suspects,
         List<Waiting> waiting,
-        boolean isRollout, boolean isOfHost) {
+        boolean isRollout,
+        boolean isOfHost) {
     /** The ids of a culprit's problems. A pod that accepts one is not told to change. */
     public static final String CPU_HOG = "cpu_hog";
 
@@ -114,7 +115,8 @@ public record Blame(
                 .sum();
         boolean isRollout =
                 culprit != null ? isStarting(culprit) : startupExcess > MIN_SHARE_OF_WORKLOAD * totalUse(suspects);
-        return new Blame(resource, others.isEmpty() ? null : culprit, suspects, others, isRollout, /* isOfHost= */ false);
+        return new Blame(
+                resource, others.isEmpty() ? null : culprit, suspects, others, isRollout, /* isOfHost= */ false);
     }
 
     /** Returns the suspect with most of the excess, or null. The culprit of an alert is preferred. */

@@ -55,10 +55,11 @@ public record Diagnosis(List<Problem> problems, List<Problem> notes, List<String
                 Check.Result result = applies(kind.scope(), facts) ? run(check, facts, bugs::add) : Check.Result.FINE;
                 Problem problem = result.problem();
                 if (problem != null) {
-                    Problem named = problem.toBuilder()
-                            .id(kind.id())
-                            .container(facts.container(), null)
-                            .build();
+                    Problem named = (facts.inheritsMemoryLimit() ? problem.withPodsMemoryLimit() : problem)
+                            .toBuilder()
+                                    .id(kind.id())
+                                    .container(facts.container(), null)
+                                    .build();
                     Pod pod = facts.pod();
                     found.add(pod == null ? named : Acceptance.apply(named, pod.accepted()));
                 } else if (result.notChecked() != null) {

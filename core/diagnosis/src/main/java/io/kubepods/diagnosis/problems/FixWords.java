@@ -122,7 +122,7 @@ public final class FixWords {
     private static String remarkOnSource(Raise.Source source) {
         return switch (source) {
             case ESTIMATE -> "The value is an estimate, so look again afterwards.";
-            case NOT_YET -> "kubectl kubepods advise has a value after ten minutes.";
+            case NOT_YET -> "For a value, the agent must watch it for ten minutes without a restart.";
             case NONE, ADVICE -> "";
         };
     }

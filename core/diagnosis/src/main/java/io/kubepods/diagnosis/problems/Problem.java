@@ -1,5 +1,6 @@
 package io.kubepods.diagnosis.problems;
 
+import io.kubepods.model.kubelet.Resource;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -127,13 +128,25 @@ public record Problem(
         return replaceRaise(raise);
     }
 
+    /** Returns a copy that raises the pod's memory limit wherever this one raises the container's. */
+    Problem withPodsMemoryLimit() {
+        return toBuilder()
+                .fix(steps.stream()
+                        .map(each ->
+                                each instanceof Raise raise && raise.setting().equals(Resource.MEMORY.limitName)
+                                        ? raise.forPod()
+                                        : each)
+                        .toList())
+                .build();
+    }
+
     /** Replaces the {@link Raise} by these steps, and drops a runtime option meant for another limit. */
     Problem replaceRaise(Step... replacements) {
         // With a lower limit, an option that is a percentage would make the heap smaller.
         Optional<String> oldLimit =
-                findStep(Raise.class).flatMap(Raise::ownLimit).map(Edit::to);
+                findStep(Raise.class).flatMap(Raise::ownEdit).map(Edit::to);
         boolean keepsOption = replacements[0] instanceof Raise next
-                && (oldLimit.isEmpty() || oldLimit.equals(next.ownLimit().map(Edit::to)));
+                && (oldLimit.isEmpty() || oldLimit.equals(next.ownEdit().map(Edit::to)));
         return toBuilder()
                 .fix(steps.stream()
                         .filter(each -> keepsOption || !(each instanceof Step.AlsoSet))

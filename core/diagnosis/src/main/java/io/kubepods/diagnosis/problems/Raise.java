@@ -32,7 +32,7 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
     /** Where the values of the edits come from. */
     public enum Source {
         NONE,
-        /** The agent will have advice after ten minutes. */
+        /** The agent has advice only after ten minutes without a restart. */
         NOT_YET,
         ESTIMATE,
         ADVICE
@@ -59,6 +59,14 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
         return limit == PodMemoryLimit.POD_LEVEL
                 ? podLimit(Resource.MEMORY).when(when)
                 : new Advice(FixWords.lead(when) + " " + limit.setting() + ".");
+    }
+
+    /** Returns the same raise for the pod's {@code spec.resources}. */
+    Raise forPod() {
+        List<Edit> ofPod = edits.stream()
+                .map(each -> Edit.of(POD_PREFIX + each.field(), each.from(), each.to()))
+                .toList();
+        return new Raise(POD_PREFIX + setting, when, ofPod, source);
     }
 
     public Raise when(When value) {
@@ -90,10 +98,8 @@ public record Raise(String setting, When when, List<Edit> edits, Source source) 
         return setting.startsWith(POD_PREFIX);
     }
 
-    /** The new value of the container's limit; empty if the step raises something else, or has no value. */
-    public Optional<Edit> ownLimit() {
-        return edits.stream()
-                .filter(each -> each.field().equals(resource().limitName))
-                .findFirst();
+    /** Returns the edit of the setting itself; empty if no value is known. */
+    public Optional<Edit> ownEdit() {
+        return edits.stream().filter(each -> each.field().equals(setting)).findFirst();
     }
 }

@@ -94,7 +94,7 @@ public final class Measurer {
                 Known.amount(observed.container().limit(CgroupFile.MEMORY_MAX)),
                 Known.amount(sample.memoryStat(MemoryStat.ACTIVE_FILE)),
                 Known.amount(sample.memoryStat(MemoryStat.SLAB_RECLAIMABLE)),
-                Known.amount(sample.precharged()),
+                Known.amount(sample.unlisted()),
                 Known.amount(sample.single(CgroupFile.MEMORY_CURRENT)),
                 Known.amount(sample.memoryStat(MemoryStat.ANON)),
                 Known.amount(shmem),

@@ -53,6 +53,12 @@ final class Waits {
             podLimitBytes = podLimit;
             highBytes = high;
         }
+
+        /** Returns true if the container's or the pod's limit is higher now. */
+        boolean isBelow(long limit, long podLimit) {
+            return (limitBytes != Value.ABSENT && limitBytes < limit)
+                    || (podLimitBytes != Value.ABSENT && podLimitBytes < podLimit);
+        }
     }
 
     /** The rises of the counters in a sliding window. It is a ring of six slots, each with one or more intervals. */
@@ -95,6 +101,12 @@ final class Waits {
         private void add(Counter counter, long rise) {
             rises = hasRisen() ? rises : NO_RISES.clone();
             rises[newest * COUNTERS + counter.ordinal()] += (float) rise;
+        }
+
+        private void forgetMemory() {
+            for (int i = 0; hasRisen() && i < rises.length; i++) {
+                rises[i] = i % COUNTERS == Counter.IO_WAIT.ordinal() ? rises[i] : 0;
+            }
         }
 
         /** The time that the sums cover; 0 before the end of the first interval. */
@@ -160,6 +172,13 @@ final class Waits {
     /** Returns the window that alerts look at. */
     public Window fiveMinutes() {
         return fiveMinutes;
+    }
+
+    /** Forgets all about memory. Call after a limit has risen, or the old shortage would ask for the next raise. */
+    void forgetShortage() {
+        minute.forgetMemory();
+        fiveMinutes.forgetMemory();
+        lastShortage.record(Value.ABSENT, Value.ABSENT, Value.ABSENT, Value.ABSENT, Value.ABSENT);
     }
 
     /** Sets the value that the counter had at the container's birth. */

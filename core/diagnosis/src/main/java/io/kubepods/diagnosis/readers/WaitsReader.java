@@ -214,6 +214,8 @@ final class WaitsReader {
         Waits waits = track.waits;
         Cgroup cgroup = container.cgroup();
         Slice slice = sliceOf(container);
+        boolean isLimitRaised = waits.lastShortage()
+                .isBelow(container.limit(CgroupFile.MEMORY_MAX), Reclaims.podLimit(container, CgroupFile.MEMORY_MAX));
         waits.next(now);
         if (readIfDue(cgroup, track.io, slice == null ? Value.ABSENT : slice.ioWait, IO_PRESSURE)) {
             waits.set(Counter.IO_WAIT, scratch.pressure(CgroupFile.IO_PRESSURE).fullMicros());
@@ -231,6 +233,9 @@ final class WaitsReader {
             waits.set(Counter.RECLAIMED, Value.ABSENT);
             waits.set(Counter.REFAULTED, Value.ABSENT);
             waits.set(Counter.SWAPPED_IN, Value.ABSENT);
+        }
+        if (isLimitRaised) {
+            waits.forgetShortage(); // also that of this interval, which began under the old limit
         }
     }
 

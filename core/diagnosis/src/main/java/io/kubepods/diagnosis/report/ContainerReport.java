@@ -119,13 +119,18 @@ public record ContainerReport(
         }
     }
 
-    /** How much the limits of the container's pod throttle it, and the used shares of the pod's other limits. */
+    /**
+     * How much the limits of the container's pod throttle it, and the used shares of the pod's other limits.
+     *
+     * @param memoryLimitFirst true if the container would reach the pod's memory limit before its own; otherwise null
+     */
     public record PodLimits(
             @Nullable Double throttledRatio,
             @Nullable Double throttledRatioWorst,
             @Nullable Double memoryRatio,
+            @Nullable Boolean memoryLimitFirst,
             @Nullable Double threadsRatio) {
-        public static final PodLimits UNKNOWN = new PodLimits(null, null, null, null);
+        public static final PodLimits UNKNOWN = new PodLimits(null, null, null, null, null);
     }
 
     public record LastOom(Instant time, Code<OomCause> cause) {}
@@ -156,8 +161,9 @@ public record ContainerReport(
         return larger(cpu.throttledRatioWorst, podLimits.throttledRatioWorst);
     }
 
+    /** Returns the used share of the memory limit that it would reach first. */
     public @Nullable Double memoryRatio() {
-        return larger(memory.ratio(), podLimits.memoryRatio);
+        return podLimits.memoryLimitFirst == null ? memory.ratio() : podLimits.memoryRatio;
     }
 
     private static @Nullable Double larger(@Nullable Double a, @Nullable Double b) {

@@ -41,7 +41,8 @@ record PageCache(long allocatable, long unreclaimableBytes, Thresholds threshold
         Needs capped = needs.withRequest(
                 MEMORY, request.withAmount(Math.min(request.amount(), Math.max(maxRequest, MEMORY.request(inSpec)))));
         return needs.memoryLimit().amount() > highestLimit(limit)
-                ? capped.withLimit(MEMORY, new Need(highestLimit(limit), Basis.Kind.NODE_SIZE))
+                ? capped.withLimit(
+                        MEMORY, new Need(highestLimit(limit), new Basis(Basis.Kind.NODE_SIZE, halfOfNode()), null))
                 : capped;
     }
 }

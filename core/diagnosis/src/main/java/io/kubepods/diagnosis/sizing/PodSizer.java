@@ -151,7 +151,7 @@ public final class PodSizer {
         if (need.amount() <= inSpec) {
             return need.amount() == ABSENT ? need : need.withAmount(Math.min(rounded, inSpec));
         }
-        Basis basis = need.amount() > highest ? new Basis(Kind.NODE_SIZE) : need.basis();
+        Basis basis = need.amount() > highest ? new Basis(Kind.NODE_SIZE, highest) : need.basis();
         return rounded <= highest ? need.withAmount(rounded) : new Need(Math.max(inSpec, highest), basis, need.doubt());
     }
 

@@ -33,8 +33,9 @@ final class SpareCpu {
         PodSpec spec = pod.info().spec();
         Resources own = spec.container(container).resources();
         long limitInSpec = CPU.limit(own) > 0 ? CPU.limit(own) : CPU.limit(spec.podLevel());
-        long spareMillis = spare(model, pod, container, allocatable) / Resource.CORE * Resource.CORE;
-        long maxMillis = Math.max(Math.max(spareMillis, Resource.CORE), CPU.request(own));
+        long spareMillis = Math.max(0, spare(model, pod, container, allocatable));
+        long maxMillis =
+                Math.max(Math.max(spareMillis / Resource.CORE * Resource.CORE, Resource.CORE), CPU.request(own));
         if (needs.cpuLimit().amount() <= Math.max(maxMillis, limitInSpec)) {
             return needs;
         }
@@ -42,7 +43,8 @@ final class SpareCpu {
         long limit = isWorthRollout ? maxMillis : limitInSpec;
         // The measured use can be slightly above the limit, and a limit must cover its request.
         Need request = needs.cpuRequest().withAmount(Math.min(needs.cpuRequest().amount(), limit));
-        return needs.withRequest(CPU, request).withLimit(CPU, new Need(limit, Basis.Kind.NODE_SIZE));
+        return needs.withRequest(CPU, request)
+                .withLimit(CPU, new Need(limit, new Basis(Basis.Kind.NODE_SIZE, spareMillis), null));
     }
 
     /** The CPU that the node can spare for one replica. Its replicas here share that, because all get the new limit. Batch work of others does not count. */

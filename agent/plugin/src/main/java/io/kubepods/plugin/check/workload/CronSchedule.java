@@ -1,5 +1,6 @@
 package io.kubepods.plugin.check.workload;
 
+import io.kubepods.model.kubelet.DurationText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +27,12 @@ public final class CronSchedule {
             "@weekly",
             "0 0 * * 0",
             "@monthly",
-            "0 0 1 * *");
+            "0 0 1 * *",
+            "@yearly",
+            "0 0 1 1 *",
+            "@annually",
+            "0 0 1 1 *");
+    private static final String EVERY = "@every ";
     private static final List<String> MONTHS =
             List.of("", "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
     private static final List<String> WEEKDAYS = List.of("sun", "mon", "tue", "wed", "thu", "fri", "sat");
@@ -57,6 +63,11 @@ public final class CronSchedule {
      * @param zone the time zone; "" for that of the controller, which is usually UTC
      */
     public static OptionalLong runs(String schedule, String zone, Instant after, Instant until) {
+        if (schedule.startsWith(EVERY)) { // the controller adds the interval, in whole seconds, to the last run
+            return DurationText.seconds(schedule.substring(EVERY.length()).strip()).stream()
+                    .mapToLong(seconds -> Duration.between(after, until).toSeconds() / Math.max(1, (long) seconds))
+                    .findFirst();
+        }
         String[] fields = MACROS.getOrDefault(schedule, schedule)
                 .strip()
                 .toLowerCase(Locale.ROOT)

@@ -23,7 +23,10 @@ class DependentsTest {
             0 0 3 * 5          | ''         | 168 | 2
             @daily             | ''         | 4   | 0
             @daily             | Asia/Tokyo | 4   | 1
-            @every 1h          | ''         | 4   | -1
+            @yearly            | ''         | 8784 | 1
+            @annually          | ''         | 4   | 0
+            @every 1h30m       | ''         | 4   | 2
+            @every day         | ''         | 4   | -1
             """)
     void runsOfASchedule(String schedule, String zone, int hours, long runs) {
         assertEquals(

@@ -7,10 +7,10 @@ import io.kubepods.diagnosis.problems.FixWords;
 import io.kubepods.diagnosis.problems.HumanUnits;
 import io.kubepods.diagnosis.problems.Problem;
 import io.kubepods.diagnosis.problems.Trigger;
-import io.kubepods.model.kubelet.Resize;
-import java.util.List;
 import io.kubepods.diagnosis.problems.checks.cpu.Throttled;
 import io.kubepods.measure.node.Measurements;
+import io.kubepods.model.kubelet.Resize;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +28,11 @@ public final class Drift implements Check {
                         Scope.POD_AND_CONTAINERS,
                         "A kernel file of the pod or a container does not match the spec in two reads in a row. The agent allows 30 s for a resize that it has not seen yet."
                                 + " It is only a note, unless cpu.max or memory.max is lower than the spec's limit. If the kubelet's version is too new for this agent, only memory.max counts."
- + " If such a cpu.max throttles the container, this problem replaces `throttled`.",
+                                + " If such a cpu.max throttles the container, this problem replaces `throttled`.",
                         "After a resize, replace the pod. Otherwise find out what wrote the file, such as a tool on the node or an NRI plugin. A new pod gets the spec's values.")
-                .alerts(Trigger.afterMinutes(Alert.PROBLEM, 8).fromSeverity(THROTTLING_SEVERITY), Trigger.afterMinutes(Alert.PROBLEM, 29));
+                .alerts(
+                        Trigger.afterMinutes(Alert.PROBLEM, 8).fromSeverity(THROTTLING_SEVERITY),
+                        Trigger.afterMinutes(Alert.PROBLEM, 29));
     }
 
     @Override
@@ -61,11 +63,13 @@ public final class Drift implements Check {
         if (tooTight != null && Throttled.isOftenHit(tooTight)) {
             problem.severity(THROTTLING_SEVERITY)
                     .evidence("That quota of " + HumanUnits.cores(tooTight.limitCores()) + " throttles it in "
-                            + HumanUnits.percent(tooTight.share()) + " of periods. A higher limit in the spec does not help.")
+                            + HumanUnits.percent(tooTight.share())
+                            + " of periods. A higher limit in the spec does not help.")
                     .lacks(Problem.CPU);
         }
         if (facts.spec().resize() == Resize.DONE) {
-            return Result.of(problem.evidence("A resize has probably not reached the kernel.").fix(FixWords.REPLACE_POD));
+            return Result.of(problem.evidence("A resize has probably not reached the kernel.")
+                    .fix(FixWords.REPLACE_POD));
         }
         return Result.of(problem.fix("Find out what on the node wrote this. A new pod gets the spec's values.")
                 .fixedBy(Problem.OPERATOR));

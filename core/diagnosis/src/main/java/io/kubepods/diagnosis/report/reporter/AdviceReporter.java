@@ -159,7 +159,7 @@ public final class AdviceReporter {
         return problem
                 .addedOption()
                 .flatMap(option -> problem.raise()
-                        .flatMap(Raise::ownLimit)
+                        .flatMap(Raise::ownEdit)
                         .map(limit ->
                                 "With " + limit.field() + " of " + limit.to() + ", also set " + option.to() + "."))
                 .stream();
@@ -260,7 +260,7 @@ public final class AdviceReporter {
                 text(advice, advice.recommended()),
                 text(advice, advice.need()),
                 advice.change() == null ? null : Code.of(advice.change()),
-                AdviceSentences.of(advice.reason()),
+                AdviceSentences.of(advice),
                 Code.of(advice.reason().kind()));
     }
 

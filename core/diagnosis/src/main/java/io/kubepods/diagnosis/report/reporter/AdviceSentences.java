@@ -1,6 +1,7 @@
 package io.kubepods.diagnosis.report.reporter;
 
 import io.kubepods.diagnosis.needs.Basis;
+import io.kubepods.diagnosis.sizing.ResourceSetting;
 import io.kubepods.diagnosis.sizing.SideEffect;
 import io.kubepods.linux.cgroup.Value;
 import io.kubepods.linux.procfs.AdaptiveRuntime;
@@ -11,6 +12,18 @@ import io.kubepods.model.kubelet.Resource;
 /** Gives the reasons and side effects of recommended values. */
 public final class AdviceSentences {
     private AdviceSentences() {}
+
+    /** Returns the reason for a setting. If the node is too small, it says how much the node can spare. */
+    static String of(ResourceSetting setting) {
+        Basis basis = setting.reason();
+        if (basis.kind() != Basis.Kind.NODE_SIZE || basis.amount() == Value.ABSENT) {
+            return of(basis);
+        }
+        String spare = setting.resource() == Resource.CPU
+                ? QuantityText.milliCpu(basis.amount()) + " of CPU"
+                : QuantityText.measured(basis.amount());
+        return "it may need more, but the node can spare only " + spare + " for it";
+    }
 
     /** Returns the reason for a recommended value, as a phrase that follows the value. */
     public static String of(Basis basis) {
@@ -36,7 +49,8 @@ public final class AdviceSentences {
             case CPU_START -> "less would slow down its start";
             case WORKING_SET -> "the highest working set" + unusedCacheClause(amount);
             case WITHOUT_CACHE -> "the rest of its working set is cache that the kernel can reclaim";
-            case MEMORY_PEAK -> "its highest peak took up to " + QuantityText.measured(amount);
+            case MEMORY_PEAK ->
+                "its estimated need at a peak, not its working set, was " + QuantityText.measured(amount);
             case MEMORY_NEED -> "the highest need and a margin";
             case MEMORY_PRESSURE -> "at least, because it waited for memory at a limit";
             case REFAULTS -> "at least, because a limit makes it read the same files again and again";

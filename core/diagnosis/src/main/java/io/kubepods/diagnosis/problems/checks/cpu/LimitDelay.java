@@ -81,9 +81,10 @@ final class LimitDelay {
         return delaySeconds() >= DelayEstimator.AT_LIMIT_SECONDS;
     }
 
-    /** Returns true if the container {@link #staysAtLimit} and is a server, whose work may then queue. */
+    /** Returns true if the container {@link #staysAtLimit} and is a server that has started. Its work may then queue. */
     boolean isOverloaded() {
         return staysAtLimit()
+                && !facts.wasNeverReady()
                 && Clients.canOverload(facts.pod(), facts.measured().container());
     }
 

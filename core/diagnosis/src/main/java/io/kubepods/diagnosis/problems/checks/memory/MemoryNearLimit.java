@@ -44,7 +44,7 @@ public final class MemoryNearLimit implements Check {
         return new Kind(
                         ID,
                         Scope.RUNNING_CONTAINER,
-                        "The container's memory is at 90 % of its limit, not counting what the kernel can free: page cache, slab, and memory that CPUs have charged in advance. An OOM kill is close."
+                        "The container's memory is at 90 % of its limit, not counting what the kernel can free: page cache, slab, memory that CPUs have charged in advance, and the freed parts of huge pages. An OOM kill is close."
                                 + " These 90 % are 5 percentage points below [the alert's threshold](../alerts.md#change-a-threshold), and change with it."
                                 + " It is a note if an option of the program, such as `-Xmx` or `GOMEMLIMIT`, should keep it below the limit, and for a virtual machine. No option counts if tmpfs files and the kernel's memory take over a tenth of the limit. If the working set is high but mostly cache, there is only a note that says so.",
                         "Raise `limits.memory`, or let the program use less.")

@@ -10,6 +10,7 @@ import io.kubepods.diagnosis.problems.Check;
 import io.kubepods.diagnosis.problems.Edit;
 import io.kubepods.diagnosis.problems.Facts;
 import io.kubepods.diagnosis.problems.Problem;
+import io.kubepods.diagnosis.problems.Raise;
 import io.kubepods.diagnosis.problems.Trait;
 import io.kubepods.diagnosis.problems.Trigger;
 import io.kubepods.diagnosis.problems.checks.ListenOverflows;
@@ -69,11 +70,12 @@ public final class HeapFull implements Check {
                 .severity(Math.min(Problem.WORST_WARNING, 75 * threads.collectorShare()))
                 .evidence("The JVM's collector used " + cores(threads.collectorCores()) + ".")
                 .lacks(Problem.MEMORY);
-        return Result.of(addFix(problem, collectorWords, measured));
+        return Result.of(addFix(problem, collectorWords, facts));
     }
 
     /** Adds the fix that suits the heap's size. A heap that is less than half used gets the other title. */
-    private static Problem.Builder addFix(Problem.Builder problem, String titleIfNotFull, Measurements measured) {
+    private static Problem.Builder addFix(Problem.Builder problem, String titleIfNotFull, Facts facts) {
+        Measurements measured = facts.measured();
         RuntimeFacts runtime = measured.runtimeOrUnknown();
         Heap heap = runtime.isProven() ? runtime.heap() : null;
         Long anon = measured.memory().anonBytes();
@@ -94,17 +96,20 @@ public final class HeapFull implements Check {
             }
             long nonHeapBytes = usedBytes - defaultBytes;
             if (nonHeapBytes <= MAX_NON_HEAP_BYTES + defaultBytes / 10) {
-                return enlargeDefaultHeap(problem, defaultBytes, nonHeapBytes, limit, runtime.nodeHeap() != null);
+                return enlargeDefaultHeap(problem, defaultBytes, nonHeapBytes, limit, facts);
             }
         }
         if (heap == null || runtime.nodeHeap() != null) {
-            return problem.fix(
-                    "Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and limits.memory if the larger heap does not fit. "
-                            + IF_FULL_AGAIN);
+            return problem.fix("Give the heap more room: raise -Xmx or -XX:MaxRAMPercentage, and " + limitName(facts)
+                    + " if the larger heap does not fit. " + IF_FULL_AGAIN);
         }
         problem.evidence(heap.option() + " limits the heap to " + limit(heap.bytes()) + ".");
         long nonHeapBytes = usedBytes == null ? 0 : usedBytes - heap.bytes();
         return HeapFixes.enlarge(problem, heap, limit, nonHeapBytes, IF_FULL_AGAIN);
+    }
+
+    private static String limitName(Facts facts) {
+        return facts.inheritsMemoryLimit() ? Raise.podLimit(Resource.MEMORY).setting() : Resource.MEMORY.limitName;
     }
 
     private static Problem.Builder farBelowDefault(Problem.Builder problem, long usedBytes, long defaultBytes) {
@@ -116,7 +121,7 @@ public final class HeapFull implements Check {
     }
 
     private static Problem.Builder enlargeDefaultHeap(
-            Problem.Builder problem, long bytes, long nonHeapBytes, long limit, boolean mayIgnoreLimit) {
+            Problem.Builder problem, long bytes, long nonHeapBytes, long limit, Facts facts) {
         double share = (double) bytes / limit;
         problem.evidence("The agent sees no option that sizes the heap. HotSpot's default is " + limit(bytes) + ", "
                 + (Math.round(100 * share) == 25 ? "a quarter" : percent(share)) + " of the memory limit.");
@@ -124,10 +129,11 @@ public final class HeapFull implements Check {
         OptionalLong largest = HeapSteps.largest(heap, limit, nonHeapBytes);
         if (largest.isEmpty()) {
             long next = FirstEstimate.of(Resource.MEMORY, limit);
-            return problem.fix("Raise limits.memory to " + limit(next) + ", and set " + heap.optionFor(next / 2, next)
-                    + ". " + IF_FULL_AGAIN);
+            return problem.fix("Raise " + limitName(facts) + " to " + limit(next) + ", and set "
+                    + heap.optionFor(next / 2, next) + ". " + IF_FULL_AGAIN);
         }
         long larger = largest.getAsLong();
+        boolean mayIgnoreLimit = facts.measured().runtimeOrUnknown().nodeHeap() != null;
         String orFixedSize = mayIgnoreLimit
                 ? ", or " + Heap.ofJvm(bytes, 0).optionFor(larger, limit) + " if the JVM does not see the limit"
                 : "";

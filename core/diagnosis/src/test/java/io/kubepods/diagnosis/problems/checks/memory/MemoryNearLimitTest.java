@@ -15,7 +15,7 @@ class MemoryNearLimitTest {
                         + ", memory.usageBytes=95Mi, memory.anonBytes=90Mi | 57 at 95 % of its memory limit of 100Mi. Of 95Mi in use: 90Mi anonymous, 5Mi other. Raise its limits.memory…",
                 "app mem=/100Mi | " + FULL + ", memory.activeFileBytes=6Mi | fine",
                 "app mem=/100Mi | " + FULL + ", memory.reclaimableSlabBytes=6Mi | fine",
-                "app mem=/100Mi | " + FULL + ", memory.prechargedBytes=6Mi | fine",
+                "app mem=/100Mi | " + FULL + ", memory.unlistedBytes=6Mi | fine",
                 "app mem=/100Mi | memory.workingSetBytes=89Mi, memory.limitBytes=100Mi | fine",
                 "app mem=/100Mi | " + FULL
                         + ", memory.activeFileBytes=65Mi | 0 its working set is 95Mi of 100Mi, but the program holds only 30Mi. The kernel can free the rest…",
@@ -37,7 +37,7 @@ class MemoryNearLimitTest {
                 "app mem=/100Mi | memory.workingSetBytes=9Mi | …the containers' limits.memory…",
                 "pod mem=/100Mi; app | podCgroup.activeFileBytes=7Mi | fine",
                 "pod mem=/100Mi; app | podCgroup.reclaimableSlabBytes=7Mi | fine",
-                "pod mem=/100Mi; app | podCgroup.prechargedBytes=7Mi | fine",
+                "pod mem=/100Mi; app | podCgroup.unlistedBytes=7Mi | fine",
             })
     void ofThePod(String spec, String facts, String verdict) {
         String pod = ", podCgroup.workingSetBytes=96Mi, podCgroup.limitBytes=100Mi";
