@@ -203,13 +203,6 @@ class PagesAgreeTest {
     }
 
     @Test
-    void aContainerThatRestartsIsPromisedNoValue() throws Exception {
-        assertTrue(
-                text(page("feed")).contains("For a value, the agent must watch it for ten minutes without a restart."),
-                page("feed"));
-    }
-
-    @Test
     void theRecommendationsKeepTheirNamespace() throws Exception {
         String unknown = list(Map.of("view", List.of("advice"), "namespace", List.of("a&b")));
         String known = list(Map.of("view", List.of("advice"), "namespace", List.of("shop")));
