@@ -198,7 +198,7 @@ class PagesAgreeTest {
 
         assertTrue(
                 text.matches(
-                        ".* limits.cpu 1 more replicas it may need more, but the node can spare only \\d+m? of CPU.*"),
+                        ".* limits.cpu 1 more replicas it may need more, but the most that the node can spare beside other pods is \\d+m? .*"),
                 text);
     }
 

@@ -27,7 +27,10 @@ public final class IncidentCount {
         return isRestOfRecordedIncident ? 0 : newKills;
     }
 
-    /** True if each OOM in this cgroup is taken to kill one process, so that no more kills of it will follow. */
+    /**
+     * True if each OOM in this cgroup is taken to kill one process, so that no more kills of it will follow. That is not
+     * known before the cgroup's first read is evaluated.
+     */
     static boolean killsSingleProcesses(CgroupOomCounters counters) {
         return counters.origin() == Origin.EVALUATED
                 && (counters.limits.oomGroup() == 0 || counters.hasHitInnerLimit());

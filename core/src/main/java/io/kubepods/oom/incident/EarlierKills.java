@@ -55,6 +55,7 @@ public final class EarlierKills {
         if (counters.pod == null) {
             return;
         }
+        // A pod's "forgotten" events are those of containers that were deleted before the first read.
         if (counters.isParent() && counters.kills.forgotten() > 0) {
             long events = Math.max(1, counters.groupKills.forgotten());
             counted.put(counters.pod.uid, new Counted(events, counters.ooms.forgotten(), counters.localOoms.current()));

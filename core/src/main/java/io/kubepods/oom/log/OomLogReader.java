@@ -301,8 +301,7 @@ public final class OomLogReader {
             passOn();
             startReport(last.sequence()); // the victim's line was lost, or is already passed on
         }
-        // Corrects the kill that is still held. A kill that was passed on above is not held again: it belongs to an
-        // earlier group, so it has a cgroup, and it is no MEMBER.
+        // The held kill is this group's victim if it was taken for a member, or if its cgroup was not known.
         if (victim != null && (victim.role() == Role.MEMBER || victim.taskMemcg() == null)) {
             heldKill = victim.with(reportSequence, Role.VICTIM, /* oomMemcg= */ null, path, OomMemory.of(memory));
         }

@@ -49,7 +49,7 @@ final class WaitingOoms {
                 each.remove();
             }
         }
-        return named;
+        return List.copyOf(named);
     }
 
     private SeriesKey keyFromApi(Uncounted oom, Pod pod) {

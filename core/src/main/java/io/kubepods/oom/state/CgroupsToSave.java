@@ -7,7 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The parts of {@link OomState} that describe the cgroups. That record's comment explains each. */
+/**
+ * The parts of {@link OomState} that describe the cgroups. The next agent compares them with what it finds.
+ *
+ * @param accounts the cgroups with events, and all slices
+ * @param quiet the cgroups whose counters are all zero, which take less space
+ * @param partlyRead the ids of pods with containers that the agent left out
+ * @param lackingContainers the ids of pods in which a container has no cgroup yet
+ */
 public record CgroupsToSave(
         List<Account> accounts, List<QuietAccount> quiet, List<Long> partlyRead, List<Long> lackingContainers) {
     /** Returns the parts for these cgroups. Leaves out each sandbox that has no events. */

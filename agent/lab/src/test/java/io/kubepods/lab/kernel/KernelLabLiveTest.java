@@ -33,7 +33,8 @@ class KernelLabLiveTest {
         KernelLabResponse scrape = lab.response("metrics.http");
         assertEquals("HTTP/1.1 200 OK", scrape.status());
         assertTrue(scrape.head().contains("content-type: text/plain; version=0.0.4"), scrape.head());
-        assertSaysWhatTheFilesSay(scrape.body(), KernelLabContract.of(first, cgroups), KernelLabContract.of(second, cgroups));
+        assertSaysWhatTheFilesSay(
+                scrape.body(), KernelLabContract.of(first, cgroups), KernelLabContract.of(second, cgroups));
         assertSaysWhatTheFilesSay(lab.text("snapshot.txt"), ofSnapshot(second, cgroups), ofSnapshot(third, cgroups));
 
         KernelLabResponse cadvisor = lab.response("cadvisor.http");
@@ -109,7 +110,8 @@ class KernelLabLiveTest {
         return series;
     }
 
-    private static void assertSaysWhatTheFilesSay(String exposition, Map<String, Double> before, Map<String, Double> after) {
+    private static void assertSaysWhatTheFilesSay(
+            String exposition, Map<String, Double> before, Map<String, Double> after) {
         List<String> complaints = KernelLabComparison.complaints(KernelLabExposition.parse(exposition), before, after);
         assertEquals("", String.join("\n", complaints));
     }

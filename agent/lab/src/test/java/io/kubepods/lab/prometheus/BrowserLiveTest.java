@@ -201,7 +201,9 @@ class BrowserLiveTest {
             click(browser, "a[href=\"/\"]", "Go to the node\\'s containers");
 
             browser.open(url + "/pod?name=exports");
-            assertTrue(textOf(browser, "td[data-is=Memory]").matches("(?s).*highest 22\\dMi.*"), textOf(browser, "td"));
+            assertTrue(
+                    textOf(browser, "td[data-is=\"Working set\"]").matches("(?s).*highest 22\\dMi.*"),
+                    textOf(browser, "td"));
         });
     }
 

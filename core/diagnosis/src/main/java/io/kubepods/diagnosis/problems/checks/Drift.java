@@ -28,7 +28,7 @@ public final class Drift implements Check {
                         Scope.POD_AND_CONTAINERS,
                         "A kernel file of the pod or a container does not match the spec in two reads in a row. The agent allows 30 s for a resize that it has not seen yet."
                                 + " It is only a note, unless cpu.max or memory.max is lower than the spec's limit. If the kubelet's version is too new for this agent, only memory.max counts."
-                                + " If such a cpu.max throttles the container, this problem replaces `throttled`.",
+                                + " If such a cpu.max throttles the container, this problem replaces `throttled`, unless the pod accepts drift.",
                         "After a resize, replace the pod. Otherwise find out what wrote the file, such as a tool on the node or an NRI plugin. A new pod gets the spec's values.")
                 .alerts(
                         Trigger.afterMinutes(Alert.PROBLEM, 8).fromSeverity(THROTTLING_SEVERITY),

@@ -20,9 +20,9 @@ public final class AdviceSentences {
             return of(basis);
         }
         String spare = setting.resource() == Resource.CPU
-                ? QuantityText.milliCpu(basis.amount()) + " of CPU"
+                ? QuantityText.milliCpu(basis.amount())
                 : QuantityText.measured(basis.amount());
-        return "it may need more, but the node can spare only " + spare + " for it";
+        return "it may need more, but the most that the node can spare beside other pods is " + spare;
     }
 
     /** Returns the reason for a recommended value, as a phrase that follows the value. */
