@@ -72,6 +72,19 @@ class LimitElsewhereTest extends CrowdedScenario {
                         .toList());
     }
 
+    @Test
+    void containersInGvisorNeverHaveOomCountersAtZero() throws IOException {
+        moveIntoSandbox(node.run("shop", "web-0").withEventFiles(), "exe");
+        node.run("shop", "plain-0").withEventFiles();
+        node.pass(5);
+
+        assertEquals(
+                List.of("plain-0"),
+                Exposition.of(node.scrapeAll(), "kubepods_ooms_total").stream()
+                        .map(each -> each.label("pod"))
+                        .toList());
+    }
+
     /** Replaces the container's cgroup by a sandbox with this first process. Returns the sandbox's cgroup. */
     private String moveIntoSandbox(TestPod pod, String command) {
         String sandbox = parentOf(pod.main.path()) + "/cri-containerd-" + PlainNode.id(900) + ".scope";
@@ -163,6 +176,20 @@ class LimitElsewhereTest extends CrowdedScenario {
         assertAlerts(isOnHost ? "node_cpu_contention host" : "node_cpu_contention workload media/other limits.cpu");
     }
 
+    @Test
+    void aBusySandboxIsNotBlamedOnTheHost() throws IOException {
+        makeNodeAContainer("max");
+        TestPod web = server("web-0", 100);
+        String sandbox = moveIntoSandbox(node.runUnlimited("StatefulSet", "media", "other-0", 10), "exe");
+        pass(25, () -> 500, () -> {
+            web.main.run(450, 500);
+            node.node.write(sandbox, "cpu.stat", PlainNode.cpuStat(15_000_000 * ++seconds, 0, 0, 0));
+        });
+
+        String text = node.explain("shop/web-0");
+        assertTrue(text.contains("waits") && !text.contains("host"), text);
+    }
+
     private void makeNodeAContainer(String memoryMax) throws IOException {
         Files.writeString(
                 node.node.procfs.resolve("meminfo"),
@@ -218,6 +245,8 @@ class LimitElsewhereTest extends CrowdedScenario {
                 .withPort();
         TestPod idle = node.run("shop", "idle-0").withPort();
         node.node.write(idle.main.path(), "cpu.stat.local", "throttled_usec 0\n");
+        node.pass(30);
+        assertExplains("shop/web-0", "running"); // reads cpu.pressure, which must not stay the last read
         node.repeat(20 * 60, 1, () -> {
             web.main.run(200, 800);
             node.node.write(web.main.path(), "cpu.stat.local", "throttled_usec " + 800_000 * ++seconds + "\n");

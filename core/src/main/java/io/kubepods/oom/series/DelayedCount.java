@@ -129,7 +129,7 @@ public final class DelayedCount {
         }
     }
 
-    private boolean isZero() {
+    boolean isZero() {
         return count == 0 && inherited == 0;
     }
 

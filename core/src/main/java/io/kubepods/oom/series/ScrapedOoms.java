@@ -71,8 +71,11 @@ public final class ScrapedOoms {
         List<DelayedCount> oldZeros = Objects.requireNonNullElse(byPod.remove(state.uid()), List.of());
         oldZeros.forEach(DelayedCount::removePod);
         Pod pod = state.fromApi();
-        // In gVisor and Kata, the kernel counts no kills for single containers.
-        if (pod != null && !state.isEmpty() && !state.isSandboxed()) {
+        if (state.isSandboxed()) {
+            // In gVisor and Kata, the kernel counts no kills for single containers. A new pod is not yet known to be
+            // one.
+            oldZeros.stream().filter(DelayedCount::isZero).forEach(this::remove);
+        } else if (pod != null && !state.isEmpty()) {
             List<DelayedCount> newZeros = pod.info()
                     .spec()
                     .allContainers()
