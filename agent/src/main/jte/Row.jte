@@ -5,7 +5,7 @@
 @param ContainerTable table
 !{var spark = Sparkline.of(row.cpu().throttledSpans());}
 !{var bar = MemoryBar.of(row.memory());}
-!{var memory = ContainerTable.useAndLimit(HumanUnits.bytes(row.memory().workingSetBytes()), HumanUnits.bytes(row.memory().limitBytes()));}
+!{var memory = ContainerTable.useAndLimit(HumanUnits.bytes(row.memory().workingSetBytes()), HumanUnits.limit(row.memory().limitBytes()));}
 <tr class="${Html.delayClass(row.problems())}">
   @if(table.isOfNode())
     <th scope="row"><a href="${Html.link(row)}">${row.podPath()}</a> <b>${row.container()}</b></th>

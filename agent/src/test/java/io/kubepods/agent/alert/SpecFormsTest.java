@@ -2,10 +2,13 @@ package io.kubepods.agent.alert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kubepods.Diagnosed;
 import io.kubepods.agent.support.AlertNode;
 import io.kubepods.agent.support.SpecForm;
 import io.kubepods.agent.support.TestPod;
+import io.kubepods.agent.view.TopText;
 import io.kubepods.diagnosis.problems.Edit;
 import java.io.IOException;
 import java.util.List;
@@ -62,6 +65,15 @@ class SpecFormsTest extends CrowdedScenario {
                 field(setting) + " " + from,
                 edits.getFirst().field() + " " + edits.getFirst().from());
         edits.forEach(each -> assertEquals(form == SpecForm.POD_LEVEL, each.isOfPod(), edits::toString));
+    }
+
+    @Test
+    void theListHasTheLimitOfTheSpec() throws IOException {
+        create().start();
+        node.pass(MINUTE);
+
+        String list = TopText.of(Diagnosed.reports(node.agent.sampler()).node(), 200, TopText.UNLIMITED);
+        assertTrue(list.contains(limit()), list);
     }
 
     @Test

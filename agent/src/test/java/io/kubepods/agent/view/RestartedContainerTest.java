@@ -63,6 +63,7 @@ class RestartedContainerTest {
         node.pass(20);
         node.setApiUp(false);
         pod.main.startAgain();
+        node.node.init(pod.main.path(), 7, "server"); // without a process, it would count as the pod's sandbox
 
         for (int second = 0; second < 30; second++) {
             node.pass(1);

@@ -12,6 +12,9 @@ import io.kubepods.model.kubelet.Workload;
  * It depends only on the limit, so that every node gives the same value.
  */
 public final class FirstEstimate {
+    /** The lowest plausible memory limit. No process starts with less, so a lower limit has the wrong unit, and says nothing about the need. */
+    public static final long MIN_LIMIT_BYTES = 1 << 20;
+
     /** The smallest factor for a raise. A smaller step is not worth a rollout. */
     static final double LEAST_RAISE = 1.2;
 

@@ -120,7 +120,7 @@ final class KnownKills {
         if (podLimit != ABSENT && podLimitAtKill >= Resource.MEMORY.limit(advised.podLevel())) {
             heldByPod.add(Resource.MEMORY);
         }
-        boolean isAtCurrentLimit = limitAtKill != ABSENT
+        boolean isAtCurrentLimit = limitAtKill >= FirstEstimate.MIN_LIMIT_BYTES
                 && limitAtKill >= Resource.MEMORY.limit(advised.container(name).resources());
         return isAtCurrentLimit
                 ? FirstEstimate.afterKill(observedNeeds, limitAtKill, pod.workload())

@@ -48,9 +48,19 @@ public final class FactsText {
 
     /** @param status the containers by id */
     public static String verdict(Check check, String spec, Map<String, Pod.Container> status, String facts) {
+        return verdict(check, facts(check, facts, pod(spec, status)));
+    }
+
+    /** Like {@link #verdict}, but returns the worst problem of the whole diagnosis, which also adapts the fix to the spec. */
+    public static String diagnosed(Check check, String spec, String facts) {
+        Diagnosis diagnosis = Diagnosis.of(List.of(facts(check, facts, pod(spec, Map.of()))), List.of());
+        return line(diagnosis.problems().getFirst());
+    }
+
+    private static Pod pod(String spec, Map<String, Pod.Container> status) {
         Pod.Info info =
                 new Pod.Info("", "", false, null, PodResources.NONE, PodText.pod(spec), false, Workload.NONE, Map.of());
-        return verdict(check, facts(check, facts, new Pod("uid", "shop", "cart", status, info)));
+        return new Pod("uid", "shop", "cart", status, info);
     }
 
     public static String verdict(Check check, Pod pod, String facts) {

@@ -137,6 +137,20 @@ class RuntimeChecksTest {
         assertVerdict(expected, verdict(new HeapFull(), runtime(facts)));
     }
 
+    /** The container has no limit of its own. In the last case, the JVM has sized its heap by the node. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            threads.collectorShare=0.9, heap.option=-Xmx, heap.bytes=256Mi | …heap is full…Raise the pod's spec.resources.limits.memory…
+            threads.collectorShare=0.9, defaultHeapBytes=256Mi             | …heap is full…Raise spec.resources.limits.memory to 1Gi…
+            threads.collectorShare=0.9                                     | …heap is full…and spec.resources.limits.memory if…
+            nodeHeap.bytes=4096Mi, nodeHeap.isLikely=true                  | …node's memory…Raise spec.resources.limits.memory…-Xmx512m…
+            """)
+    void aHeapBelowAPodsLimitRaisesThatLimit(String heap, String expected) {
+        String facts = heap + ", name=JVM, isProven=true, threads.collectorCores=1, memory.shmemBytes=0, "
+                + "memory.limitBytes=512Mi, memory.anonBytes=460Mi";
+        assertVerdict(expected, FactsText.diagnosed(new HeapFull(), "app; pod mem=512Mi/512Mi", runtime(facts)));
+    }
+
     @Test
     void aHeapThatMayFollowItsLimitKeepsItsSize() {
         String facts = "heap.option=-Xmx, heap.bytes=512Mi, heap.initialBytes=512Mi, memory.limitBytes=512Mi";
