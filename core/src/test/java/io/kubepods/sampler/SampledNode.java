@@ -34,8 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A simulated node with one sampler, whose reads it records and fails. The test sets the pods' names. */
 public final class SampledNode extends SimulatedNode implements PodSource {
-    static final Set<Extra> CADVISOR =
-            Set.of(Extra.ALL_OF_OTHER_CGROUPS, Extra.DISKS, Extra.DISKS_OF_PODS, Extra.INTERFACES);
+    static final Set<Extra> CADVISOR = Set.of(Extra.OTHER_CGROUPS, Extra.DISKS, Extra.INTERFACES);
 
     /** Shared, because a user may have only 128. {@code -Dkubepods.unwatched=true} disables inotify, so that all files are read each time. */
     private static final Inotify.Opened WATCHES = Inotify.open();

@@ -3,8 +3,9 @@ package io.kubepods.linux.kernel;
 import com.sun.jna.Native;
 
 /**
- * The functions of the C library that are used to read files, by JNA direct mapping. All arguments are primitives (a native address is a
- * {@code long}), so a call allocates nothing. A failed call returns -1; {@link Native#getLastError()} then returns the errno.
+ * The functions of the C library that are used to read files, by JNA direct mapping. A path or a name is a {@code byte[]} that ends with 0. All other
+ * arguments are primitives, and a native address is a {@code long}. So a call allocates nothing on the heap.
+ * A failed call returns -1; {@link Native#getLastError()} then returns the errno.
  *
  * <p>{@code getdents64} is in glibc since 2.30, {@code statx} since 2.28; everything else is as old as Linux.
  */

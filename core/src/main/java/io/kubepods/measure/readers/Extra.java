@@ -13,13 +13,10 @@ public enum Extra {
     SWAP_EVENTS,
     /** memory.stat of sandboxes, for the memory that belongs to no container. */
     SANDBOX_MEMORY,
-    /** CPU and memory usage of the root, system services, slices and sandboxes. */
-    USAGE_OF_OTHER_CGROUPS,
     /** All files of the root, services, slices and sandboxes; pods' peaks and swap; limits of open files. */
-    ALL_OF_OTHER_CGROUPS,
-    /** io.stat of all cgroups except those of pods. */
+    OTHER_CGROUPS,
+    /** io.stat of all cgroups. */
     DISKS,
-    DISKS_OF_PODS,
     INTERFACES,
     /** The pods' TCP connections and sockets. */
     CONNECTIONS,
