@@ -10,4 +10,9 @@ public record Query(String name, String expression) {
     static String both(String first, String second) {
         return first + "\nor label_replace(" + second + ", \"line\", \"2\", \"\", \"\")";
     }
+
+    /** Returns the share of time that a counter of seconds has counted. Its rate alone can exceed 1, because a value is older than its scrape. */
+    static String shareOfTime(String seconds) {
+        return "clamp_max(rate(" + seconds + "[3m]), 1)";
+    }
 }
