@@ -36,7 +36,8 @@ final class AlertColumn {
         mappings.add(ofPattern("^Kubepods(\\w+),.*true$", text("$1: maybe a leak"))); // the label leak is true
         mappings.add(ofPattern("^Kubepods(\\w+),.*,overloaded,*$", text("$1: overloaded")));
         mappings.add(ofPattern(
-                "^Kubepods(Node\\w+),.*,workload,*$", text("$1: culprit"))); // the row names the cause, not a victim
+                "^Kubepods(Node\\w+),(?:.*,)?workload,*$",
+                text("$1: culprit"))); // the row names the cause, not a victim
         mappings.add(reason("([^,_]+)_([^,_]+)", "$2 $3"));
         mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4"));
         mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4 $5"));
