@@ -146,7 +146,11 @@ await_report
 # The log has a kill only after it has waited 30 s for its names.
 for id in "${killed[@]}"; do await has_logged 1 "/$id:"; done
 
+# A series waits up to 60 s for them. The node's OOM is the last one.
+has_last_series() { get "$1" /metrics | grep '^kubepods_ooms_total{cause="node",' >/dev/null; }
+
 for name in with_log without_log; do
+  await has_last_series $name
   await_ticks $name 8 # an OOM that is counted twice, or without a kill, would be there by then
   get $name /metrics >$name.metrics
   get $name /api/v1/oom >$name.oom
