@@ -152,7 +152,7 @@ class PagesAgreeTest {
     void thePodsOwnRequestRisesOnlyWithThoseOfItsContainers() throws Exception {
         String request = "spec.resources.requests.cpu";
         assertEquals("540m", inBlock(blocks("invoices"), "", request));
-        assertFalse(page("invoices").contains("Also raise " + request));
+        assertTrue(page("invoices").contains("Also raise " + request), "the API server needs it with the blocks");
         assertTrue(page("invoices").matches("(?s).*cpu: 540m +# now 200m; optional.*"), page("invoices"));
     }
 

@@ -199,11 +199,8 @@ public final class AdviceReporter {
         List<AdviceReport.Setting> podSettings = new ArrayList<>();
         List<SideEffect> notes = new ArrayList<>();
         for (ResourceSetting each : advice.podSettings()) {
-            var shown = OptionalRaises.ofPod(setting(each.nameInPod(), each), ofContainers, ofPod.problems());
-            podSettings.add(shown);
-            if (!shown.isBecauseOf(Basis.Kind.BESIDE_FIX)) {
-                notes.add(new SideEffect.PodNeedsMore(each));
-            }
+            podSettings.add(OptionalRaises.ofPod(setting(each.nameInPod(), each), ofContainers, ofPod.problems()));
+            notes.add(new SideEffect.PodNeedsMore(each));
         }
         notes.addAll(advice.notes());
         return new PodReport.Recommended(
