@@ -245,6 +245,7 @@ class PrometheusDescribeNodeLiveTest {
     @Test
     void eachColumnOfTheClustersNodes() throws Exception {
         Map<String, Double> columns = by(Series::name, open("cluster").foldedPanel("Nodes"));
+        columns.remove("Rows"); // a hidden column
         columns.replaceAll((_, share) -> Math.floor(100 * share));
         assertEquals(
                 Map.of(
