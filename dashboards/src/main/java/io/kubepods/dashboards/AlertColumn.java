@@ -35,9 +35,8 @@ final class AlertColumn {
         List<Object> mappings = new ArrayList<>();
         mappings.add(ofPattern("^Kubepods(\\w+),.*true$", text("$1: maybe a leak"))); // the label leak is true
         mappings.add(ofPattern("^Kubepods(\\w+),.*,overloaded,*$", text("$1: overloaded")));
-        mappings.add(ofPattern(
-                "^Kubepods(Node\\w+),(?:.*,)?workload,*$",
-                text("$1: culprit"))); // the row names the cause, not a victim
+        // The workload in this row makes others wait. It is not a victim.
+        mappings.add(ofPattern("^Kubepods(Node\\w+),(?:.*,)?workload,*$", text("$1: culprit")));
         mappings.add(reason("([^,_]+)_([^,_]+)", "$2 $3"));
         mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4"));
         mappings.add(reason("([^,_]+)_([^,_]+)_([^,_]+)_([^,_]+)", "$2 $3 $4 $5"));

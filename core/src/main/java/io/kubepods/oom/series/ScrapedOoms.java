@@ -72,8 +72,8 @@ public final class ScrapedOoms {
         oldZeros.forEach(DelayedCount::removePod);
         Pod pod = state.fromApi();
         if (state.isSandboxed()) {
-            // In gVisor and Kata, the kernel counts no kills for single containers. A new pod is not yet known to be
-            // one.
+            // In gVisor and Kata, the kernel counts no kills for single containers.
+            // These zeros are from before the sandbox was recognised.
             oldZeros.stream().filter(DelayedCount::isZero).forEach(this::remove);
         } else if (pod != null && !state.isEmpty()) {
             List<DelayedCount> newZeros = pod.info()
